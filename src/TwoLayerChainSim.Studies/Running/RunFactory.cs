@@ -59,6 +59,7 @@ internal sealed class RunFactory(
         .Concat(BackboneFile.Warnings(scenario))
         .Concat(DeviceFile.Warnings(scenario, _world))
         .Concat(DeviceTraceFile.Warnings(scenario))
+        .Concat(SharedNames.Warnings(scenario, _world))
         .Concat(scenario.Settings.Columns.IsEmpty ? [] : ReadDiagnostics.ListUnusedColumns(scenario, ListReports()));
 
     /// <summary>The warnings about the input files, the scheme and heavily loaded links.</summary>
@@ -121,7 +122,7 @@ internal sealed class RunFactory(
         }
 
         var streams = new RandomStreams(scenario.Seed, replication);
-        foreach (var (cell, devices) in WorldLayout.CountDevicesByCell(_world).Index())
+        foreach (var (cell, devices) in WorldLayout.CountDevicesByCell(_world, streams).Index())
         {
             // Where a fit is not guaranteed, draw the actual positions; drawing throws if it fails.
             if (_world.DeviceList is null && !Placement.HasRoom(_world.Placement, devices))
@@ -284,6 +285,7 @@ internal sealed class RunFactory(
     {
         DeviceTraceFile.Validate(scenario);
         var world = scenario.Settings.World with { BackboneGraph = BackboneFile.LoadForRuns(scenario) };
+        SharedNames.Validate(scenario, world);
         return DeviceFile.Validate(scenario, world with { Trace = TraceFile.Load(scenario, world) });
     }
 

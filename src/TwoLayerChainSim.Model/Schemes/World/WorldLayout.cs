@@ -14,7 +14,7 @@ internal static class WorldLayout
     /// </summary>
     public static Topology CreateTopology(WorldOptions options, RandomStreams streams)
     {
-        var devicesPerCell = CountDevicesByCell(options);
+        var devicesPerCell = CountDevicesByCell(options, streams);
         var graph = GetBackbone(options);
 
         if (!options.HasCellsAtSites)
@@ -35,9 +35,9 @@ internal static class WorldLayout
 
     /// <summary>Returns the devices that are drawn in each cell. Each task in a cell has its own there.</summary>
     /// <remarks>The devices that a total lacks are missing at even intervals, so areas also differ by one.</remarks>
-    public static int[] CountDevicesByCell(WorldOptions options)
+    public static int[] CountDevicesByCell(WorldOptions options, RandomStreams streams)
     {
-        if (options.TableDevices is { } ofTable)
+        if (TableOwners.CountDevices(options, streams) is { } ofTable)
         {
             return ofTable;
         }

@@ -77,11 +77,11 @@ internal static class TraceFile
         var offsetSeconds = world.Movement.TraceOffset.TotalSeconds;
 
         // The simulation starts to replay the trace at the offset, so earlier movement does not count.
-        if (trace.FirstMovementSeconds(CountDevices(world), offsetSeconds) is null)
+        if (trace.FirstMovementSeconds(world.DeviceCount, offsetSeconds) is null)
         {
             yield return new ScenarioDiagnostic(
                 Severity.Warning, scenario[Key].Origin, Key,
-                $"no device moves: the {CountDevices(world)} nodes that are followed stand still"
+                $"no device moves: the {world.DeviceCount} nodes that are followed stand still"
                     + (world.Movement.TraceOffset == SimDuration.Zero ? "" : " after movement.trace-offset"));
         }
     }
@@ -120,7 +120,7 @@ internal static class TraceFile
         var cells = WorldLayout.CreateCellsAtSites(world, new RandomStreams(seed, 0));
         var reach = new Coverage(
             [.. cells.Select(cell => cell.BaseStation)], world.Sites.ReachRadii * world.Placement.CellRadiusMetres);
-        return trace.ListPositions(CountDevices(world)).Average(position => reach.Contains(position) ? 0.0 : 1);
+        return trace.ListPositions(world.DeviceCount).Average(position => reach.Contains(position) ? 0.0 : 1);
     }
 
     private static string DescribeIgnoredSites(MovementTrace trace) =>
@@ -128,15 +128,11 @@ internal static class TraceFile
             ? "passes none of the sites; check that latitude and longitude are not exchanged"
             : "is in metres; give it in degrees, as SUMO does with --fcd-output.geo");
 
-    /// <summary>Counts the devices of all learning tasks. A task has its own devices in each of its cells.</summary>
-    private static int CountDevices(WorldOptions world) =>
-        WorldLayout.CountDevicesByCell(world).Sum();
-
     /// <summary>Returns why a trace has too few nodes or too large an area for the world; null if it fits.</summary>
     private static string? FindProblem(MovementTrace trace, WorldOptions world)
     {
         var cellsOfTasks = FederatedTask.CellsOfTasks(world);
-        var devices = CountDevices(world);
+        var devices = world.DeviceCount;
         if (trace.Nodes < devices)
         {
             return $"{trace.Nodes} nodes move in it; at least {devices} are needed, one for each device";

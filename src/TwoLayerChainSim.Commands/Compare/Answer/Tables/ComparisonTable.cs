@@ -14,7 +14,7 @@ namespace TwoLayerChainSim.Commands.Compare.Answer.Tables;
 internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verdict, Metric[] chosen)
 {
     public const string Receivers = "Receivers per update";
-    public const string BetweenSites = "Traffic between sites";
+    public const string BetweenSites = GridTable.BetweenSites;
     public const string EpisodeTime = "Time per episode";
 
     private const string Consensus = "Share of consensus";
@@ -88,7 +88,7 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
         foreach (var metric in chosen.Except([Score.Metric]))
         {
             table.AddMeans(PlainNames.NameMetric(metric), metric, Measuring(metric), hasIntervals: true);
-            table.AddRates(metric, grid);
+            table.AddDetails(metric, grid);
         }
 
         var attackers = ComparisonGrids.Attackers;
@@ -180,19 +180,18 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
     private IEnumerable<(string, Func<string, ResultCell>)> ListOptionalColumns()
     {
         yield return (Consensus, id => FormatConsensus(_point, id));
-        if (_isCity || HasTable)
-        {
-            yield break;
-        }
-
-        if (results.Settings.HasDesigns)
+        var isPlain = !_isCity && !HasTable;
+        if (!_isCity && (chosen.Contains(Metrics.BytesTotal) || (isPlain && results.Settings.HasDesigns)))
         {
             yield return (BetweenSites, id => FormatMean(id, Metrics.BytesBetweenSites, digits: 2));
             yield return (_point.Settings.World.IsWired ? "Traffic on local cables" : "Traffic by radio",
                 id => Format(TrafficMetrics.WithinSites.Sum(metric => _point.FindMean(id, metric)), "B", digits: 2));
         }
 
-        yield return (Receivers, id => FormatExposure(_point, id));
+        if (isPlain)
+        {
+            yield return (Receivers, id => FormatExposure(_point, id));
+        }
     }
 
     private string? FormatConsensus(PointResult point, string id)
