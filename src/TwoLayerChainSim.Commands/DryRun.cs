@@ -1,6 +1,5 @@
 using TwoLayerChainSim.Commands.Compare.Studies;
 using TwoLayerChainSim.Commands.Plan.Questions;
-using TwoLayerChainSim.Commands.Stress;
 using TwoLayerChainSim.Commands.Stress.Suite;
 using TwoLayerChainSim.Commands.Stress.Trials;
 using TwoLayerChainSim.Commands.Sweep;

@@ -1,4 +1,3 @@
-using TwoLayerChainSim.Scenarios;
 using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Migrating;
 using TwoLayerChainSim.Scenarios.Options;

@@ -1,9 +1,7 @@
-using TwoLayerChainSim.Commands.Plan.Questions;
 using TwoLayerChainSim.Scenarios.Deriving;
 using TwoLayerChainSim.Scenarios.Files.Inputs;
 using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Options;
-using TwoLayerChainSim.Scenarios.Settings;
 using TwoLayerChainSim.Studies.Tables;
 
 namespace TwoLayerChainSim.Commands;

@@ -1,7 +1,6 @@
 using TwoLayerChainSim.Scenarios.Deriving;
 using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Options;
-using TwoLayerChainSim.Scenarios.Settings;
 
 namespace TwoLayerChainSim.Commands.Stress;
 

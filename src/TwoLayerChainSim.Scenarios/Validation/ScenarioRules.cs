@@ -9,7 +9,6 @@ using TwoLayerChainSim.Model.Learning.Privacy;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.FlChain;
-using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Resolving;
 

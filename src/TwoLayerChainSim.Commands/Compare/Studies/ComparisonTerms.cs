@@ -1,6 +1,5 @@
 using TwoLayerChainSim.Engine.Numerics;
 using TwoLayerChainSim.Model.Learning;
-using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Settings;
 

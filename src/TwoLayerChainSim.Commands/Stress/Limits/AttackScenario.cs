@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Engine.Settings;
-using TwoLayerChainSim.Scenarios.Migrating;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Studies.Running;
 using TwoLayerChainSim.Studies.Storage;

@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Scenarios;
 using TwoLayerChainSim.Scenarios.Files.Training;
-using TwoLayerChainSim.Scenarios.Migrating;
 using TwoLayerChainSim.Studies.Grids;
 using TwoLayerChainSim.Tests.Scenarios.Files.Training;
 

@@ -1,7 +1,6 @@
 using System.Globalization;
 using TwoLayerChainSim.Tests.Architecture;
 using TwoLayerChainSim.Tests.Cli;
-using TwoLayerChainSim.Tests.Support;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
