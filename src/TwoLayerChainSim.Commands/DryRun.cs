@@ -24,6 +24,7 @@ internal static class DryRun
         {
             // Expanding a question checks the keys again, but not the file.
             var aboutFile = read.Diagnostics.Where(diagnostic => diagnostic.Key.Length == 0);
+            _ = read.Scenario is null ? [] : PlanGrowth.ListSteps(read.Scenario);
             read = OperatorQuestion.Expand(read);
             read = read with { Diagnostics = [.. aboutFile.Union(read.Diagnostics)] };
             read = read.Scenario is { } own ? read with { Scenario = SampleShares.Fit(own, [own]) } : read;

@@ -25,7 +25,7 @@ internal static class FlagRules
         }
 
         var list = new OptionLists(question, hasSeveralTasks: true).Flags
-            .FirstOrDefault(flag => !(terms.Plans && flag == Flag.Shards));
+            .FirstOrDefault(flag => !(terms.Plans && (flag == Flag.Shards || PlanGrowth.Flags.Contains(flag))));
         if (list is not null && terms.Lists == ListUse.Refused)
         {
             throw Question.Reject(list, question.Flags[list], "one value; compare takes a list, and so does sweep");

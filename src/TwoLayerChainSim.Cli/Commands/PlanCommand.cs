@@ -77,6 +77,23 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
     private static bool IsAboutFewSites(ScenarioDiagnostic warning) =>
         warning.Key == Flag.Shards.Key && warning.Origin == ValueOrigin.Default;
 
+    /// <summary>Asks the question for each size of a plan for growth; null if one of them is invalid.</summary>
+    /// <param name="printed">The warnings that the user has seen.</param>
+    private static (GrowthStep, ResolvedScenario)[]? ResolveSteps(
+        Question question, ResolvedScenario scenario, IEnumerable<ScenarioDiagnostic> printed)
+    {
+        (GrowthStep Step, ScenarioReadResult Read)[] steps =
+        [
+            .. PlanGrowth.ListSteps(scenario)
+                .Select(step => (step, QuestionResolver.Resolve(step.Ask(question), CommandTerms.Plan))),
+        ];
+        var diagnostics = steps.SelectMany(size => size.Read.Diagnostics).Except(printed);
+        ScenarioSource.PrintDiagnostics([.. diagnostics.Where(one => !IsAboutFewSites(one))]);
+        return steps.All(size => size.Read.Scenario is not null)
+            ? [.. steps.Select(size => (size.Step, size.Read.Scenario!))]
+            : null;
+    }
+
     private int Run(string? file, ParseResult parsed)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(interruption.Token);
@@ -100,9 +117,18 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
             scenario, [.. candidates, .. PlanVariation.ListWithOutage(candidates), .. trained]);
         ScenarioSource.PrintDiagnostics([.. ignored.ListUnread().Concat(ignored.ListInactive())
             .Where(warning => warning.Origin.Source != PlanAssumptions.Origin)]);
+        if (ResolveSteps(question, scenario, read.Diagnostics) is not { } steps)
+        {
+            return ExitCodes.BadInput;
+        }
+
+        var clock = TimeProvider.System;
+        var growth = steps.Length > 0 ? new GrowthExperiment(scenario, steps, clock) : null;
         if (parsed.GetValue(DryRun))
         {
-            var (sentences, estimate) = new PlanExperiment(scenario, TimeProvider.System).Estimate(stop.Token);
+            var (sentences, estimate) = growth is null
+                ? new PlanExperiment(scenario, clock).Estimate(stop.Token)
+                : ([], growth.Estimate(stop.Token));
             ScenarioSource.PrintDiagnostics([.. BackboneFile.Warnings(scenario)]);
             terminal.Write(parsed.GetValue(SharedOptions.Format)!, TableWriter.ToJson(estimate), estimate, () =>
             {
@@ -116,8 +142,8 @@ internal sealed class PlanCommand(Terminal terminal, Interruption interruption) 
         ExperimentOutcome outcome;
         using (var progress = ProgressReporter.Create(terminal, parsed))
         {
-            var clock = TimeProvider.System;
-            var plan = new PlanExperiment(scenario, clock) { Show = progress.Interject, TimeLimit = limit };
+            var plan = (Experiment?)growth
+                ?? new PlanExperiment(scenario, clock) { Show = progress.Interject, TimeLimit = limit };
             outcome = new StudyPipeline(clock).Run(plan, SharedOptions.GetSettings(parsed), progress, stop.Token);
         }
 

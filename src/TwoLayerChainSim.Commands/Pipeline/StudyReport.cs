@@ -83,7 +83,7 @@ internal sealed class StudyReport(
         StudyFinding[] aboutRuns = [.. DescribeRuns(points, results.Statuses)];
         var facts = analysis.AdjustFacts(_facts with
         {
-            Title = _facts.Title is "question" or "recommended" && !points.IsEmpty
+            Title = _facts.Title is "question" or "recommended" or "closest" && !points.IsEmpty
                 ? $"{experiment.Topic} with {SizeText.Describe([.. points.Select(point => point.Run.Scenario)])}"
                 : _facts.Title,
             Verdicts = Ledgers.Verdicts,

@@ -45,14 +45,20 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
     /// </returns>
     public (ImmutableArray<string> Known, ResultTable Work) Estimate(CancellationToken cancellation)
     {
+        var (study, beforehand, work) = Predict(cancellation);
+        var known = new PlanSetup(study, beforehand).Announce();
+        return ([.. known.Select(Vocabulary.Reword)], new PlanTables(study, beforehand.State).Work(work));
+    }
+
+    public (PlanStudy Study, PlanResult Beforehand, ImmutableArray<(PlanCandidate Row, int Runs, double? Seconds)> Work)
+        Predict(CancellationToken cancellation)
+    {
         using var trial = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         var study = new PlanStudy(Scenario, new StudyRunner(cancellation: trial.Token) { IsDryRun = true });
         var session = new PlanSession(study, clock);
         trial.CancelAfter(MaxTrialTime);
         var trialTime = !study.HasTargets || study.Points.Any(point => point.ReportsScores) ? TimeSpan.Zero : TrialTime;
-        var known = new PlanSetup(study, session.Beforehand).Announce();
-        var work = new PlanTables(study, session.Beforehand.State).Work(session.Estimate(trialTime));
-        return ([.. known.Select(Vocabulary.Reword)], work);
+        return (study, session.Beforehand, session.Estimate(trialTime));
     }
 
     public override Preparation Prepare(StudyRunner runner)
@@ -93,19 +99,15 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
     {
         var answer = PlanAnswer.Create(Study, _result ?? throw new InvalidOperationException("the search has not run"));
         var advice = _result.Chosen;
-        if (advice is { Samples.Count: > 0 })
-        {
-            RecommendedScenario.Write(results.Folder, Study, _result, advice);
-        }
-
+        RecommendedScenario.Write(results.Folder, Study, _result);
         return new StudyAnalysis((table, _) => AddRareWaits(answer.BuildContent(table), results))
         {
-            FoundRuns = advice is null ? null : [FindRun(advice)],
+            FoundRuns = advice is null ? null : [Study.GetFirstRun(advice)],
             Loads = answer.Loads,
             BuildTables = content => content.Tables,
             AdjustFacts = facts => facts with
             {
-                Verdicts = [.. answer.Verdicts, .. facts.Verdicts],
+                Verdicts = [answer.Verdict, .. facts.Verdicts],
                 AnswersQuestion = true,
                 Title = IsOperatorQuestion && facts.Title == Scenario.Name
                     ? Study.Title
@@ -113,9 +115,6 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
             },
         };
     }
-
-    private PlannedRun FindRun(PlanCandidate advice) =>
-        advice.Size is { } size ? Study.PlanVariationRun(advice with { Size = null }, size) : Study.GetPoint(advice);
 
     private void ShowReworded(IEnumerable<string> sentences, ResultTable? table) =>
         Show?.Invoke(sentences.Select(Vocabulary.RewordSentences), table is null ? null : Vocabulary.Reword(table));

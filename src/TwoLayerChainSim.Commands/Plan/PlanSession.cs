@@ -57,14 +57,15 @@ internal sealed class PlanSession
             _tried = [.. _tried, .. indexes.Where(i => study.SurveysUnsafe(_candidates[i]))];
         }
 
-        _positions = _tried.Index().ToDictionary(tried => _candidates[tried.Item].Key.Point, tried => tried.Index);
+        _positions = Enumerable.Range(0, _tried.Length).ToDictionary(k => GetFirstRun(k).Key.Point);
         _budget = new PlanBudget(study.Scenario.Settings.Plan.Runs);
         _reserved = Math.Min(OperatorAnalysis.ExpectRuns(study.Scenario, hasAnswer: true), _budget.Runs / 4);
         _forecast = new PlanForecast(
             study.Targets, [.. _tried.Select(i => _candidates[i].Work)], SearchRuns, study.IsQuick)
         {
             Searched = _searched,
-            ScansInOrder = study.SeeksSites,
+            ScansInOrder = study.SeeksSites || study.SeeksBackhaul,
+            CountLikelyRuns = CountLikelyRuns,
             MayUseMargin = MayUseMargin,
             SurveyRuns = [.. _tried.Select((_, k) => surveys ? CountFirstRuns(k) : 0)],
         };
@@ -94,7 +95,7 @@ internal sealed class PlanSession
         var trials =
             from round in Enumerable.Range(0, MaximumTrialRounds)
             from k in Enumerable.Range(0, Math.Min(FirstLook, _searched))
-            select (k, _study.Points[_tried[k]].WithReplication(round));
+            select (k, GetFirstRun(k).WithReplication(round));
         try
         {
             foreach (var (k, run) in trials.TakeWhile(trial => (secondsLeft -= trial.Item2.Work) > 0))
@@ -136,13 +137,15 @@ internal sealed class PlanSession
             return Beforehand;
         }
 
-        var runs = new PlanRuns([.. _tried.Select(i => _study.Points[i])], _study.Runner, MeasureTimed, _budget);
+        var runs = new PlanRuns([.. _tried.Select((_, k) => GetFirstRun(k))], _study.Runner, MeasureTimed, _budget);
         var search = new PlanSearch(
             _searched, [.. _study.Targets.Select(target => target.Demand)],
             (k, first) => runs.EnumerateFrom(k, first)
                 .Select(run => _study.Targets.Select(target => target.Score(run)).ToImmutableArray()),
             SearchRuns)
         {
+            ScansInOrder = _study.SeeksBackhaul,
+            CountLikelyRuns = CountLikelyRuns,
             HasWideMargin = k => MayUseMargin(k) && DeadlineMargin.IsWide(_study.Targets, runs.EnumerateFrom(k, 0)),
         };
         runs.Sampled += _forecast.Add;
@@ -182,7 +185,10 @@ internal sealed class PlanSession
 
             EnsureRuns(candidates: FirstLook, minimum: 1);
             search.Run();
-            EnsureRuns(candidates: _searched, minimum: search.RestsOnMargin ? 1 : PlanForecast.RunsToShow);
+
+            // The rates above the answer, each with all its shards, are too many to show.
+            var shown = _study.SeeksBackhaul ? search.Best ?? 0 : _searched;
+            EnsureRuns(candidates: shown, minimum: search.RestsOnMargin ? 1 : PlanForecast.RunsToShow);
         }
 
         var searched = Snapshot(runs, search);
@@ -207,12 +213,19 @@ internal sealed class PlanSession
         void ReportEarlyResult(PlanState state) => onEarlyResult?.Invoke(PlanResult.Create(_study, state));
     }
 
+    private PlannedRun GetFirstRun(int k) => _study.GetFirstRun(_candidates[_tried[k]]);
+
+    private int FindPosition(PlanCandidate row) => Array.FindIndex(_tried, index => _candidates[index].Key == row.Key);
+
+    private int CountLikelyRuns(int k) => OutageRounds.CountLikelyRuns(_study.Points[_tried[k]].Scenario);
+
     private bool MayUseMargin(int k) => DeadlineMargin.AppliesTo(_study, _candidates[_tried[k]]);
 
     private PlanResult Conclude(PlanResult result, VariationRuns variations)
     {
-        var bottleneck = _study.HasTotalLoad ? null : Bottleneck.Find(_study, result, variations);
-        var failures = FailureAnalysis.Find(_study, result, variations);
+        var isStep = _study.Step is not null;
+        var bottleneck = _study.HasTotalLoad || isStep ? null : Bottleneck.Find(_study, result, variations);
+        var failures = isStep ? null : FailureAnalysis.Find(_study, result, variations);
         var state = result.State with
         {
             Runs = _budget.Used,
@@ -256,7 +269,7 @@ internal sealed class PlanSession
             {
                 used = _budget.Used;
                 var open = listOpen(new SurveyDecision(_study, getState().Candidates))
-                    .GroupBy(one => _positions[one.Row.Key.Point], (k, same) => (k, same.Max(one => one.Runs)));
+                    .GroupBy(one => FindPosition(one.Row), (k, same) => (k, same.Max(one => one.Runs)));
                 runs.EnsureInTurns(open);
             }
             while (_budget.Used > used);
@@ -268,7 +281,7 @@ internal sealed class PlanSession
         foreach (var (index, row) in survey.Rows.Index().Reverse())
         {
             var nearest = survey.Rows.Where(survey.HasWorked).MinBy(one => Math.Abs(survey.Rows.IndexOf(one) - index));
-            if (nearest is not null && !survey.HasDelay(row) && _positions.TryGetValue(row.Key.Point, out var k))
+            if (nearest is not null && !survey.HasDelay(row) && FindPosition(row) is >= 0 and var k)
             {
                 _approximations[k] = variations.Approximate(row, variation: null, nearest);
                 _forecast.SurveyRuns[k] = 0;

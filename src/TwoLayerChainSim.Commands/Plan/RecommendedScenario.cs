@@ -14,6 +14,9 @@ namespace TwoLayerChainSim.Commands.Plan;
 internal static class RecommendedScenario
 {
     public const string FileName = "recommended.yaml";
+
+    /// <summary>The fastest deployment that was tried, in place of an advice if none meets the deadline.</summary>
+    public const string ClosestFileName = "closest.yaml";
     public const string LinkFileName = "worst-link.yaml";
     public const string SiteFileName = "worst-site.yaml";
 
@@ -23,8 +26,17 @@ internal static class RecommendedScenario
     /// <summary>The episodes beside a load, whose queues are still empty in the first one.</summary>
     private const int EpisodesUnderLoad = 8;
 
-    public static void Write(ResultFolder folder, PlanStudy study, PlanResult result, PlanCandidate advice)
+    /// <summary>Returns the name of the advice's file. Each step of a plan for growth has its own.</summary>
+    public static string NameAdvice(PlanStudy study) => study.Step is { } step ? $"recommended-{step}.yaml" : FileName;
+
+    public static void Write(ResultFolder folder, PlanStudy study, PlanResult result)
     {
+        var isAdvised = DeadlineDecision.FindAdvice(study, result) is not null;
+        if (result.Chosen is not { Samples.Count: > 0 } advice || (!isAdvised && study.Step is not null))
+        {
+            return;
+        }
+
         var planned = study.ScenarioOf(advice);
         var (world, design) = (planned.Settings.World, DesignNames.Identify(planned));
         var runs = study.Survey != SurveyKind.None
@@ -32,7 +44,7 @@ internal static class RecommendedScenario
             : Math.Min(advice.Samples.Count, SurveyDecision.MaxRuns);
         ScenarioOverride[] changes =
         [
-            new("name", "recommended"), new("replications", $"{Math.Max(1, runs)}"),
+            new("name", isAdvised ? "recommended" : "closest"), new("replications", $"{Math.Max(1, runs)}"),
             new(Flag.Designs.Key, $"[{design}, {ChooseRival(design)}]"),
             .. world.Load is { Tasks: > 0 } load && load.TaskCells == world.MecNodes
                 ? [new(FlagTranslator.TaskCellsKey, "0")]
@@ -54,7 +66,14 @@ internal static class RecommendedScenario
             changes = [.. changes, Flag.Episodes.Set(EpisodesUnderLoad)];
         }
 
-        var headline = "The advice of plan, for run, compare, why, stress and explore.";
+        var subject = isAdvised ? "The advice of plan" : "The closest setup of plan, not shown to meet the deadline";
+        var headline = $"{subject}, for run, compare, why, stress and explore.";
+        if (study.HasOutages)
+        {
+            var faults = PlanVariation.Outage(planned, takesFirstSites: !study.HasTargets).Changes[0].Value;
+            headline += $"\n# All sites are up here. For the outage, add --set \"faults={faults}\".";
+        }
+
         if (study.HasAttackers && world.Attacks.MaliciousMecNodes == 0)
         {
             var sites = CompromisedSites.Count(planned.Settings);
@@ -62,8 +81,8 @@ internal static class RecommendedScenario
         }
 
         var recommended = planned.Changed(changes);
-        var layout = (result as DeadlineResult)?.Advice.Layout?.Step.Changes ?? [];
-        PortableScenario.WriteDeployment(folder, FileName, headline, recommended.Changed(layout));
+        var fileName = isAdvised ? NameAdvice(study) : ClosestFileName;
+        PortableScenario.WriteDeployment(folder, fileName, headline, recommended);
         if (result.Bottleneck is { Links: not null, Upgrade: { } upgrade })
         {
             var upgradedHeadline = $"{headline}\n# The links that limit it have {upgrade.Words}.";
@@ -73,17 +92,18 @@ internal static class RecommendedScenario
 
         if (result.Failures is { } failures)
         {
-            WriteFailure(folder, LinkFileName, "link", recommended, failures.Link);
-            WriteFailure(folder, SiteFileName, "site", recommended, failures.Site);
+            WriteFailure(folder, LinkFileName, "link", subject, recommended, failures.Link);
+            WriteFailure(folder, SiteFileName, "site", subject, recommended, failures.Site);
         }
     }
 
     private static void WriteFailure(
-        ResultFolder folder, string fileName, string part, ResolvedScenario recommended, FailureEffect effect)
+        ResultFolder folder, string fileName, string part, string subject, ResolvedScenario recommended,
+        FailureEffect effect)
     {
         var scenario = recommended.Changed(
             [new("name", $"worst-{part}"), new("replications", "1"), .. effect.Variation.Changes]);
-        var headline = $"The advice of plan, without the {part} whose loss hurts it most.";
+        var headline = $"{subject}, without the {part} whose loss hurts it most.";
         PortableScenario.WriteDeployment(folder, fileName, headline, scenario);
     }
 

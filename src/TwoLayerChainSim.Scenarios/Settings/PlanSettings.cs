@@ -26,13 +26,16 @@ internal sealed record PlanSettings
         "0 s", "1000 h")]
     public SimDuration Deadline { get; init; }
 
-    [Setting("Sites that may be down at once: every shard must survive that, and the answer gives the delay then",
+    [Setting("Sites that may be down at once: every shard must survive that, and all delays are measured then",
         "[P]", 0, 1000)]
     public int Outages { get; init; }
 
     // The model's size is written in bytes and stored in bits.
     [Setting("Size of their model; 0 for that of the section learning", "[P]", "0 B", "4 GB", Unit = "B")]
     public long ModelSizeBits { get; init; }
+
+    [Setting("Sizes that each get a row of advice, as sites=8,16 or devices=100,200", "[P]")]
+    public ImmutableArray<string> Growth { get; init; } = [];
 
     [Setting("Keys the planner may change, each as key=a,b,c; at equal cost the earlier value wins",
         "[P]")]

@@ -38,7 +38,7 @@ internal static class FixedSettings
             "compare.what-if", "compare.axes", "compare.answer",
             "sweep.axes", "sweep.metrics", "map.x", "map.y", "map.between", "map.by",
             "plan.devices", "plan.sites", "plan.deadline", "plan.outages", "plan.model-size", "plan.vary",
-            "plan.prices", "plan.targets", "plan.byzantine-mec-nodes", "plan.runs", "plan.confirm",
+            "plan.prices", "plan.targets", "plan.byzantine-mec-nodes", "plan.runs", "plan.confirm", "plan.growth",
             "stress.byzantine-mec-nodes",
             "stress.malicious-devices", "stress.misbehaviours", "stress.targets", "stress.taken", "stress.trials",
             "stress.suite", "stress.attacks", "stress.partitions", "stress.max-accuracy-loss",

@@ -24,6 +24,7 @@ public class SensitivityTests
         ["map.by"] = "says what is best",
         ["plan.vary"] = "say what the verb plan may change; see PlanTests",
         ["plan.targets"] = "say what it asks for",
+        ["plan.growth"] = "lists the sizes that each get a plan; see PlanGrowthTests",
         ["plan.prices"] = "say what is cheap",
         ["plan.byzantine-mec-nodes"] = "says what one of its targets is about",
         ["plan.deadline"] = "is part of an operator's question; see OperatorPlanTests",

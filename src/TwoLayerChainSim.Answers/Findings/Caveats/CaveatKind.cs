@@ -30,7 +30,6 @@ internal enum CaveatKind
     Reversal,
     CapturedBlocks,
     FewSites,
-    FixedShards,
 
     // A verdict that longer or further runs could change, and the limits of a guarantee.
     Unsettled,
@@ -71,7 +70,6 @@ internal enum CaveatKind
     Standby,
     CutOff,
     GroupsLost,
-    OutagesNotSimulated,
 
     // A cost beyond its limit.
     Overspending,

@@ -6,7 +6,7 @@ namespace TwoLayerChainSim.Commands.Plan.Advice;
 
 /// <summary>The resource that limits a plan's advice, as shown by runs in which it is ten times as fast.</summary>
 /// <param name="Candidate">
-/// The advice or, if there is none, the fastest; for a capacity, twice its devices. It has the outage of a deadline.
+/// The advice or, if there is none, the fastest; for a capacity, twice its devices.
 /// </param>
 internal sealed record Bottleneck(PlanCandidate Candidate)
 {
@@ -48,7 +48,7 @@ internal sealed record Bottleneck(PlanCandidate Candidate)
         }
 
         // A brief run is corrected by the first replication, in which other sites would be down.
-        var isRough = study.UsesBriefRuns && chosen.SitesDown is null;
+        var isRough = study.UsesBriefRuns && !chosen.HasRandomOutage;
         var found = Screen(study, chosen, runs, isRough);
         if (isRough && found.Upgrade is { } upgrade)
         {

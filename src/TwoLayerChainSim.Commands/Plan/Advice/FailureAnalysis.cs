@@ -148,7 +148,7 @@ internal sealed class FailureAnalysis(PlanStudy study, PlanCandidate candidate, 
             ? null
             : new WorstFailures(links[0], sites[0], links.First(effect => effect.Failure.Name == busiest), tried)
             {
-                IntactSeconds = candidate.MeanSeconds,
+                IntactSeconds = candidate.UsualRuns.Average(run => run.MeanSeconds),
             };
     }
 
@@ -167,7 +167,7 @@ internal sealed class FailureAnalysis(PlanStudy study, PlanCandidate candidate, 
                     PlanVariation.AddFaults(_scenario, "intact", "no temporary outage", [], isLasting: true));
             }
 
-            intact = runs.Simulate(candidate, [(variation, 0)]).FirstOrDefault();
+            intact = runs.Simulate(candidate, [(variation with { OmitsOutage = true }, 0)]).FirstOrDefault();
             _intactByEpisodes[episodes] = intact;
         }
 
@@ -182,7 +182,8 @@ internal sealed class FailureAnalysis(PlanStudy study, PlanCandidate candidate, 
         }
 
         PlanVariation[] variations = [.. failures.Select(failure => SetLength(episodes).Add(Describe(failure)))];
-        var results = runs.Simulate(candidate, [.. variations.Select(variation => (variation, 0))]);
+        var results = runs.Simulate(
+            candidate, [.. variations.Select(variation => (variation with { OmitsOutage = true }, 0))]);
         var isFullRotation = episodes >= Rotation;
         return [.. results.Select((result, i) => Compare(failures[i], variations[i], result, intact, isFullRotation))];
     }

@@ -44,9 +44,6 @@ internal sealed class LeverSearch(
     /// </summary>
     private static readonly (int ExtraSteps, double Error)[] Attempts = [(0, 0.04), (2, 0.008), (4, 0.002)];
 
-    /// <summary>The runs after which <see cref="FindInTurn"/> gives up, so that some remain for other levers.</summary>
-    private const int MaxRunsInTurn = 400;
-
     /// <summary>
     /// True if a device's outage can make a rare run arbitrarily slow. A 95th percentile tolerates such a run, but
     /// screening with it would reject every step.
@@ -135,32 +132,6 @@ internal sealed class LeverSearch(
         }
 
         return result;
-    }
-
-    /// <summary>Finds the first sufficient step of a lever whose later steps can be slower; null for none.</summary>
-    /// <param name="confirms">False to end with the first estimate.</param>
-    public LeverResult? FindInTurn(PlanLever lever, bool confirms)
-    {
-        var spent = 0;
-        for (var index = 0; index < lever.Steps.Length && spent < MaxRunsInTurn; index++)
-        {
-            var step = lever.Steps[index];
-            if (confirms && Test(step, TotalError, TolerantStake) is (true, var tested))
-            {
-                return CreateResult(lever, index, isMet: true, tested);
-            }
-
-            // The estimate decides a close call, as it does if the user asks for that step with the sites down.
-            var samples = RunWhilePromising(step, confirms ? MaxConfirmationRuns : PlanSensitivity.OutageRuns);
-            if (samples.Length >= PlanSensitivity.OutageRuns && CountExcessMisses(samples) <= 0)
-            {
-                return new LeverResult(lever, index, LeverStatus.Estimated, samples);
-            }
-
-            spent += samples.Length;
-        }
-
-        return null;
     }
 
     /// <summary>Finds the mildest step that passes the test, starting from an estimate.</summary>
@@ -253,27 +224,6 @@ internal sealed class LeverSearch(
     private double ComputeShare(PlanSample run) => PlanTarget.ComputeShareOfLimit(targets, run);
 
     private bool IsInTime(PlanSample run) => Margin * ComputeShare(run) <= 1 && !run.IsOverloaded;
-
-    /// <summary>Counts the late runs beyond those that the targets allow.</summary>
-    private double CountExcessMisses(IReadOnlyCollection<PlanSample> samples) =>
-        targets.Max(target => samples.Sum(run => target.Least - (run.IsOverloaded ? 0 : target.Score(run))));
-
-    /// <summary>Makes the runs of a step's test. The slowest replications of another layout say little.</summary>
-    private ImmutableArray<PlanSample> RunWhilePromising(PlanVariation step, int count)
-    {
-        const double HopelessExcess = 2.5;
-        List<PlanSample> samples = [];
-        foreach (var run in runs(step, FirstNewReplication).Take(count))
-        {
-            samples.Add(run);
-            if (CountExcessMisses(samples) > HopelessExcess)
-            {
-                break;
-            }
-        }
-
-        return [.. samples];
-    }
 
     /// <summary>Returns whether all screening runs of a step stay below the deadline by both margins.</summary>
     private bool HasRoom(PlanVariation step)

@@ -5,9 +5,9 @@ using TwoLayerChainSim.Commands.Plan.Search;
 namespace TwoLayerChainSim.Commands.Plan.Advice;
 
 /// <summary>
-/// The steps that follow the search when a plan answers an <see cref="OperatorQuestion"/>. They simulate the failure of
-/// sites and change the assumptions. Then they find changes that meet a missed deadline, or the room to grow within a
-/// deadline that is met.
+/// The steps that follow the search when a plan answers an <see cref="OperatorQuestion"/>. They change the assumptions.
+/// Then they find changes that meet a missed deadline, or the room to grow within a deadline that is met. A step of a
+/// plan for growth gets only its verdict.
 /// </summary>
 /// <param name="onEarlyResult">Gets an estimated capacity, and each verdict before its side results.</param>
 internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Action<PlanResult>? onEarlyResult)
@@ -36,6 +36,11 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
     /// <summary>Returns the result of a finished search or survey, with the analysis of its question.</summary>
     public PlanResult Analyse(PlanState state)
     {
+        if (state.Best is { } best)
+        {
+            state = state with { Candidates = state.Candidates.Replace(best, RunWithAllSitesUp(best)) };
+        }
+
         var result = PlanResult.Create(study, state);
         PlanCandidate[] ran =
         [
@@ -45,6 +50,13 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
         if (ran.Length == 0)
         {
             return result;
+        }
+
+        if (study.Step is not null)
+        {
+            return result is DeadlineResult step
+                ? step with { Analysed = state.Best ?? ChooseAmongFastest(ran) }
+                : result;
         }
 
         return result switch
@@ -71,10 +83,14 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
             return null;
         }
 
-        var best = search.Deploy(found);
+        var best = RunWithAllSitesUp(search.Deploy(found));
+        if (study.Step is not null)
+        {
+            return new CapacityResult(state with { Candidates = [best] }, found);
+        }
+
         var capacity = search.AddCurve(found);
-        var judged = SitesDown.Apply(best, study.Scenario, found.Result.Samples);
-        var result = new CapacityResult(state with { Candidates = [best] }, capacity) { Judged = judged };
+        var result = new CapacityResult(state with { Candidates = [best] }, capacity);
         onEarlyResult?.Invoke(result);
         if (study.HasShardList)
         {
@@ -83,7 +99,7 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
 
         if (study.Survey != SurveyKind.Layouts)
         {
-            result = result with { Assumptions = CreateSensitivity(best).Assumptions([best], judged) };
+            result = result with { Assumptions = CreateSensitivity(best).Assumptions([best]) };
         }
 
         if (capacity.Doubled is not { } doubled)
@@ -121,48 +137,31 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
 
     private DeadlineResult AnalyseDeadline(DeadlineResult result, PlanCandidate[] ran)
     {
-        var best = result.State.Best;
-        var chosen = best ?? ChooseAmongFastest(ran);
-        var outage = best is null ? null : CreateSensitivity(chosen).Outage();
-        result = result with { Analysed = chosen, Outage = outage };
+        var chosen = result.State.Best ?? ChooseAmongFastest(ran);
+        result = result with { Analysed = result.State.Best ?? RunWithAllSitesUp(chosen) };
         onEarlyResult?.Invoke(result);
 
         // The estimate precedes the remedies, which can use up the runs.
         var fewer = CreateSearchForFewerDevices();
         var estimate = IsClearlyLate(result.State, ran) && !study.SeeksSites ? fewer.Estimate(ran) : null;
 
-        var judged = ApplyOutage(chosen, outage);
-        var rivals =
-            study.SeeksSites ? [.. result.State.Candidates.Where(row => row.Verdict != PlanVerdict.LeftOut)] : ran;
-        var assumptions = CreateSensitivity(chosen, isRough: chosen.Trial?.RestsOnMargin == true)
-            .Assumptions(rivals, judged);
-        var advice = Advise(result.State, chosen, CreateAdvisor(judged), outage);
-        return result with
-        {
-            Judged = judged,
-            Assumptions = assumptions,
-            Advice = advice,
-            FewerDevices = fewer.Confirm(estimate),
-        };
+        PlanCandidate[] rivals = study.SeeksSites || study.SeeksBackhaul
+            ? [.. result.State.Candidates.Where(row => row.Verdict != PlanVerdict.LeftOut)]
+            : ran;
+        var assumptions = CreateSensitivity(chosen, isRough: chosen.Trial?.RestsOnMargin == true).Assumptions(rivals);
+        var advice = Advise(chosen, CreateAdvisor(result.Analysed!));
+        return result with { Assumptions = assumptions, Advice = advice, FewerDevices = fewer.Confirm(estimate) };
     }
 
-    /// <summary>Returns the chosen candidate in the state that decides its deadline.</summary>
-    private PlanCandidate ApplyOutage(PlanCandidate chosen, OutageEffect? outage)
+    private PlanCandidate RunWithAllSitesUp(PlanCandidate candidate)
     {
-        var scenario = study.ScenarioOf(chosen);
-        if (outage is not null)
+        if (!study.HasOutages)
         {
-            return SitesDown.Apply(chosen, scenario, outage.Samples);
+            return candidate;
         }
 
-        if (scenario.Settings is not { Plan.Outages: > 0, StopsWithServer: false } || !NeedsRemedies(chosen))
-        {
-            return chosen;
-        }
-
-        // The remedies start from the same runs. An outage that cuts off a slow site can hide the missed deadline.
-        var down = SitesDown.Apply(chosen, scenario, CreateAdvisor(chosen).RunUnchanged(chosen.Samples));
-        return Deadline.Measure(down.Samples) > Deadline.LimitSeconds || down.IsOverloaded ? down : chosen;
+        var count = Math.Min(PlanSearch.LikelyRuns, candidate.Samples.Count);
+        return candidate with { AllSitesUp = runs.Collect(candidate, PlanVariation.AllSitesUp, count) };
     }
 
     /// <remarks>If no episode was late, the plan stopped early or misses another target. No remedy helps.</remarks>
@@ -229,27 +228,21 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
         return candidates.FirstOrDefault(candidate => MeasureDelay(candidate) <= similarSeconds, fastest);
     }
 
-    private PlanAdvice Advise(PlanState state, PlanCandidate chosen, PlanAdvisor advisor, OutageEffect? outage)
+    private PlanAdvice Advise(PlanCandidate chosen, PlanAdvisor advisor)
     {
         // No remedy brings a server back.
-        var settings = study.ScenarioOf(chosen).Settings;
-        if (settings.StopsWithServer && (settings.Plan.Outages > 0 || chosen.Status == DesignStatus.Stopped))
+        if (study.ScenarioOf(chosen).Settings.StopsWithServer && chosen.Status == DesignStatus.Stopped)
         {
             return new PlanAdvice();
-        }
-
-        if (outage is { MissesDeadline: true })
-        {
-            return advisor.FindRemedies(outage.Samples, LayoutLever.Create(study, state, chosen));
         }
 
         if (chosen.Verdict == PlanVerdict.Answer)
         {
             // Confirming the largest model is a close call, which would take most runs of a plan with a wide margin.
             // The fewest sites leave little room anyway.
-            return outage is null && chosen.Trial!.RestsOnMargin
+            return chosen.Trial!.RestsOnMargin
                 ? advisor.FindHeadroom([.. chosen.Samples.Take(WideMarginRuns)], confirmsModel: false)
-                : advisor.FindHeadroom(outage?.Samples ?? chosen.Samples, confirmsModel: !study.SeeksSites);
+                : advisor.FindHeadroom(chosen.Samples, confirmsModel: !study.SeeksSites);
         }
 
         return NeedsRemedies(chosen) ? advisor.AdviseOnMissedDeadline(chosen.Samples) : new PlanAdvice();

@@ -25,21 +25,15 @@ internal sealed record PlanAdvice
     public double? AchievableSeconds { get; init; }
 
     /// <summary>The confirmed remedies or, if the plan stopped before it confirmed any, the estimated ones.</summary>
-    /// <remarks>A larger layout comes first even as an estimate, because the question is about it.</remarks>
     public ImmutableArray<LeverResult> Recommended
     {
         get
         {
-            var others = Remedies.RemoveAll(remedy => !remedy.IsAdvisable || remedy == Layout);
-            var confirmed = others.RemoveAll(remedy => remedy.Status != LeverStatus.Confirmed);
-            var best = confirmed.IsEmpty ? others : confirmed;
-            return Layout is null ? best : best.Insert(0, Layout);
+            var advisable = Remedies.RemoveAll(remedy => !remedy.IsAdvisable);
+            var confirmed = advisable.RemoveAll(remedy => remedy.Status != LeverStatus.Confirmed);
+            return confirmed.IsEmpty ? advisable : confirmed;
         }
     }
-
-    /// <summary>The remedy of more shards or sites; null if there is none.</summary>
-    public LeverResult? Layout =>
-        Remedies.FirstOrDefault(remedy => remedy is { Lever.Name: LayoutLever.Name, IsAdvisable: true });
 
     /// <summary>The levers that have room to grow.</summary>
     public ImmutableArray<LeverResult> FoundHeadroom =>
@@ -82,23 +76,20 @@ internal sealed class PlanAdvisor(
 
     private readonly bool _confirms = scenario.Settings.Plan.Confirm;
 
-    private int UnchangedRuns => _confirms ? RunsForAchievableDeadline : PlanSearch.LikelyRuns;
+    private int UnchangedRuns =>
+        _confirms ? RunsForAchievableDeadline : OutageRounds.CountLikelyRuns(scenario);
 
     /// <summary>Estimates the number of runs that the advice takes, given whether the search finds an answer.</summary>
     public static int ExpectRuns(ResolvedScenario scenario, bool hasAnswer) => scenario.Settings.Plan.Confirm
         ? (hasAnswer ? TypicalHeadroomRuns : TypicalRemedyRuns)
         : (hasAnswer ? 0 : TypicalQuickRemedyRuns);
 
-    /// <summary>Makes the runs without any change that follow a missed deadline.</summary>
-    /// <param name="searched">The earlier runs of the candidate, whose replications are not used again.</param>
-    public ImmutableArray<PlanSample> RunUnchanged(IReadOnlyCollection<PlanSample> searched) =>
-        [.. RunWithOutage(PlanVariation.Unchanged, searched.Max(run => run.Replication) + 1).Take(UnchangedRuns)];
-
     /// <summary>Finds the deadline that can be met without any change, and then the remedies.</summary>
-    /// <inheritdoc cref="RunUnchanged" path="/param"/>
+    /// <param name="searched">The earlier runs of the candidate, whose replications are not used again.</param>
     public PlanAdvice AdviseOnMissedDeadline(IReadOnlyCollection<PlanSample> searched)
     {
-        var unchanged = RunUnchanged(searched);
+        ImmutableArray<PlanSample> unchanged =
+            [.. runs(PlanVariation.Unchanged, searched.Max(run => run.Replication) + 1).Take(UnchangedRuns)];
         if (unchanged.Length < UnchangedRuns)
         {
             return new PlanAdvice { Unchanged = unchanged };
@@ -115,14 +106,11 @@ internal sealed class PlanAdvisor(
     }
 
     /// <summary>Estimates the effect of every lever, and confirms the first few that meet the deadline.</summary>
-    /// <param name="baseline">Runs without any change, with the question's sites down.</param>
-    /// <param name="layouts">The larger layouts, which are tried first; null for none.</param>
-    public PlanAdvice FindRemedies(IReadOnlyCollection<PlanSample> baseline, PlanLever? layouts = null)
+    /// <param name="baseline">Runs without any change.</param>
+    private PlanAdvice FindRemedies(IReadOnlyCollection<PlanSample> baseline)
     {
         var search = CreateSearch(baseline);
-        List<LeverResult> results = layouts is not null && search.FindInTurn(layouts, _confirms) is { } layout
-            ? [layout]
-            : [];
+        List<LeverResult> results = [];
         var sought = _confirms ? LeverStatus.Confirmed : LeverStatus.Estimated;
         int CountFound() => results.Count(result => result.Status == sought);
 
@@ -160,7 +148,7 @@ internal sealed class PlanAdvisor(
     }
 
     /// <summary>Finds the first sufficient upgrade of the network, and the first such change of software.</summary>
-    /// <param name="baseline">Runs without any change, with the question's sites down.</param>
+    /// <param name="baseline">Runs without any change.</param>
     /// <param name="refines">True to seek the mildest step that passes the test, which takes more runs.</param>
     public PlanAdvice FindFirstChanges(IReadOnlyCollection<PlanSample> baseline, bool refines)
     {
@@ -195,7 +183,7 @@ internal sealed class PlanAdvisor(
     /// <summary>
     /// Finds how large the model may become and, separately, how large the number of devices may become.
     /// </summary>
-    /// <param name="baseline">Runs without any change, with the question's sites down.</param>
+    /// <param name="baseline">Runs without any change.</param>
     /// <param name="confirmsModel">False to leave the largest model an estimate.</param>
     public PlanAdvice FindHeadroom(IReadOnlyCollection<PlanSample> baseline, bool confirmsModel)
     {
@@ -228,9 +216,6 @@ internal sealed class PlanAdvisor(
         }
     }
 
-    private IEnumerable<PlanSample> RunWithOutage(PlanVariation change, int firstReplication) =>
-        runs(change.AddOutage(scenario), firstReplication);
-
     private LeverSearch CreateSearch(IReadOnlyCollection<PlanSample> baseline) =>
-        new(targets, baseline, RunWithOutage) { SkipsOutliers = scenario.Settings.World.MeasuredRates is not null };
+        new(targets, baseline, runs) { SkipsOutliers = scenario.Settings.World.MeasuredRates is not null };
 }

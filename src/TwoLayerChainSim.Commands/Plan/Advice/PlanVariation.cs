@@ -20,16 +20,21 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
 
     private const string LoadKey = "radio.neighbour-load";
 
+    /// <summary>True if the runs lack the sites down of <c>plan.outages</c>, which all other runs have.</summary>
+    public bool OmitsOutage { get; init; }
+
     /// <summary>Returns the variation in which <c>plan.outages</c> sites are down.</summary>
     /// <remarks>
     /// They are drawn in <see cref="OutageRounds"/>. A server's site and a few validators come first, as a plan must
     /// survive any such outage, and a few runs may never draw those sites.
     /// </remarks>
-    public static PlanVariation Outage(ResolvedScenario scenario)
+    /// <param name="takesFirstSites">True if the runs are always too few for random sites.</param>
+    public static PlanVariation Outage(ResolvedScenario scenario, bool takesFirstSites = false)
     {
         var count = scenario.Settings.Plan.Outages;
         var words = count == 1 ? "1 site down" : $"{count} sites down";
-        var sites = (scenario.Settings.StopsWithServer || scenario.Settings.HasFewValidators) && count > 0
+        var settings = scenario.Settings;
+        var sites = (takesFirstSites || settings.StopsWithServer || settings.HasFewValidators) && count > 0
             ? $"nodes: {ServerSite.ListSitesFrom(scenario, count)}"
             : $"count: {count}";
         return AddFaults(scenario, "outages", words, [$"{{kind: mec-down, {sites}}}"]);
@@ -51,7 +56,7 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
     {
         var kept = scenario.Settings.Faults.Where(fault => !isLasting || !IsTemporaryOutage(fault));
         var all = kept.Select(fault => fault.Yaml).Concat(faults);
-        return new(name, words, new ScenarioOverride("faults", $"[{string.Join(", ", all)}]"));
+        return new(name, words, new ScenarioOverride("faults", $"[{string.Join(", ", all)}]")) { OmitsOutage = true };
     }
 
     /// <summary>
@@ -90,6 +95,8 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
 
     public static PlanVariation Unchanged { get; } = new("unchanged", "no change");
 
+    public static PlanVariation AllSitesUp { get; } = new("all-sites-up", "all sites up") { OmitsOutage = true };
+
     /// <summary>Returns the change to one mean per site; null unless it leaves two-layer's model the same.</summary>
     public static PlanVariation? SendMeans(ScenarioSettings settings) =>
         settings.Scheme == TwoLayerScheme.Entry.Name && !settings.Schemes.TwoLayer.SendsMeans(settings.World)
@@ -108,13 +115,12 @@ internal sealed record PlanVariation(string Name, string Words, params Immutable
     /// <summary>Returns the label of a candidate's runs with this change.</summary>
     public string Identify(PlanCandidate candidate) => (candidate.Size?.Add(this) ?? this).Name;
 
-    /// <summary>Adds the outage of the question, if it has one.</summary>
-    public PlanVariation AddOutage(ResolvedScenario scenario) =>
-        scenario.Settings.Plan.Outages > 0 ? Add(Outage(scenario.With(Changes).Scenario ?? scenario)) : this;
-
     /// <summary>Returns a variation that makes the changes of this one and of another.</summary>
     public PlanVariation Add(PlanVariation other) =>
-        new($"{Name}_{other.Name}", $"{Words} and {other.Words}", Changes.AddRange(other.Changes));
+        new($"{Name}_{other.Name}", $"{Words} and {other.Words}", Changes.AddRange(other.Changes))
+        {
+            OmitsOutage = OmitsOutage || other.OmitsOutage,
+        };
 
     /// <summary>Returns whether the question itself determines a setting, so that it is no assumption.</summary>
     private static bool IsGiven(string key, ResolvedScenario scenario) => key switch

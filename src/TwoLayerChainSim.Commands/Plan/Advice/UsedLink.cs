@@ -38,7 +38,7 @@ internal sealed record UsedLink(
 
         // Replications may draw other sites, so the links of all runs count.
         var graph = BackboneFile.Load(scenario);
-        NetworkLoads[] runs = [.. PlanSample.ListLoads(candidate.SitesDown?.Intact ?? candidate.Samples)];
+        NetworkLoads[] runs = [.. PlanSample.ListLoads(candidate.UsualRuns)];
         var used = runs.SelectMany(run => run.Links)
             .GroupBy(load => (graph.Links[load.Link].From, graph.Links[load.Link].To))
             .SelectMany(loads => Summarise(graph, [.. loads], runs.Length));

@@ -22,17 +22,16 @@ internal sealed class VariationRuns(PlanStudy study, PlanBudget budget, Action o
     public IEnumerable<PlanSample> Enumerate(PlanCandidate candidate, PlanVariation variation, int first = 0) =>
         Open(candidate, variation)?.EnumerateFrom(candidate: 0, first) ?? [];
 
-    /// <summary>Enumerates the runs of a changed candidate that pair with a reference's, in the same state.</summary>
+    /// <summary>Enumerates the runs of a changed candidate that pair with a reference's.</summary>
     public IEnumerable<PlanSample> Repeat(
         PlanCandidate candidate, PlanVariation variation, PlanCandidate reference, int count)
     {
-        if (reference.SitesDown is null)
+        if (!reference.HasRandomOutage)
         {
             return Enumerate(candidate, variation).Take(count);
         }
 
-        var change = AddOutage(candidate, variation);
-        return reference.ChooseRuns(count).SelectMany(run => Enumerate(candidate, change, run.Replication).Take(1));
+        return reference.ChooseRuns(count).SelectMany(run => Enumerate(candidate, variation, run.Replication).Take(1));
     }
 
     /// <summary>Makes the first runs of a changed candidate, and returns them with any later ones.</summary>
@@ -51,7 +50,6 @@ internal sealed class VariationRuns(PlanStudy study, PlanBudget budget, Action o
         [.. Collect(candidate, Shorten(variation ?? Brief), count: 1).SelectMany(run => Correct(run, reference))];
 
     /// <summary>Divides the mean episode of a changed candidate by that of a reference, in paired runs.</summary>
-    /// <param name="reference">Its outage, if it has one, also hits the changed candidate.</param>
     /// <param name="isRough">True if a brief run suffices.</param>
     /// <returns>Null if the change is invalid, its runs do not work, or the plan must stop.</returns>
     /// <remarks>The runs are not stored, because the files of some plans have no column for variations.</remarks>
@@ -59,10 +57,9 @@ internal sealed class VariationRuns(PlanStudy study, PlanBudget budget, Action o
         PlanCandidate candidate, PlanVariation variation, PlanCandidate reference, bool isRough = false)
     {
         // Runs with sites down differ too much for one of them to suffice, even in a quick plan.
-        var isOneEnough = study.IsQuick && reference.SitesDown is null;
+        var isOneEnough = study.IsQuick && !reference.HasRandomOutage;
         var count = isOneEnough || study.UsesBriefRuns ? 1 : study.CountCheapRuns(reference.Work);
         var baseline = reference.ChooseRuns(count);
-        variation = reference.SitesDown is null ? variation : AddOutage(candidate, variation);
         var change = isRough ? Shorten(variation) : variation;
         var changed = Simulate(candidate, [.. baseline.Select(run => (change, run.Replication))])
             .Select(result => PlanSample.FromResult(result))
@@ -102,10 +99,6 @@ internal sealed class VariationRuns(PlanStudy study, PlanBudget budget, Action o
             return [];
         }
     }
-
-    /// <summary>Adds the outage of the changed layout, but keeps the name by which tables refer to the runs.</summary>
-    private PlanVariation AddOutage(PlanCandidate candidate, PlanVariation variation) =>
-        variation.AddOutage(study.ScenarioOf(candidate)) with { Name = variation.Name };
 
     private PlanVariation Shorten(PlanVariation variation) =>
         study.UsesBriefRuns ? variation with { Changes = [.. variation.Changes.Union(Brief.Changes)] } : variation;

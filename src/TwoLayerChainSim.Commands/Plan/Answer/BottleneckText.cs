@@ -19,7 +19,7 @@ internal static class BottleneckText
             yield break;
         }
 
-        var state = NameState(study, candidate);
+        var state = NameOutage(study);
         var episode = candidate.Samples.First().TaskDelays.IsEmpty ? "an episode" : "the largest task's episode";
         string[] conditions = [.. new[] { candidate.Size?.Words, state }.OfType<string>()];
         episode += conditions is [] ? string.Empty : $" with {Phrases.Join(conditions)}";
@@ -63,7 +63,7 @@ internal static class BottleneckText
 
     private static string FormatDelay(PlanStudy study, PlanCandidate candidate, double ratio) =>
         $"about {WithUnit(ratio * candidate.MeanSeconds, "s", digits: 2)}"
-        + (NameState(study, candidate) is { } state ? $" with {state}" : string.Empty);
+        + (NameOutage(study) is { } state ? $" with {state}" : string.Empty);
 
     private static string? Name(Bottleneck bottleneck)
     {

@@ -159,7 +159,7 @@ internal sealed class CapacityAnswer : PlanAnswer
             return devices == Devices ? "use" : string.Empty;
         }
 
-        return _deadline.Measure(runs) > _deadline.LimitSeconds ? "late" : "too close to call";
+        return _deadline.Measure(runs) > _deadline.LimitSeconds ? "late" : CloseCall;
     }
 
     private Figure? Draw() => _capacity.Curve.Length < 2 ? null : CurveChart.Create(

@@ -1,13 +1,12 @@
 using TwoLayerChainSim.Answers;
 using TwoLayerChainSim.Answers.Findings;
-using TwoLayerChainSim.Answers.Findings.Caveats;
+using TwoLayerChainSim.Answers.Formatting;
 using TwoLayerChainSim.Answers.Page;
 using TwoLayerChainSim.Commands.Plan.Advice;
 using TwoLayerChainSim.Commands.Plan.Questions;
 using TwoLayerChainSim.Commands.Plan.Results;
 using TwoLayerChainSim.Commands.Plan.Search;
 using TwoLayerChainSim.Scenarios.Resolving;
-using TwoLayerChainSim.Studies.Storage;
 using TwoLayerChainSim.Studies.Tables;
 using static System.FormattableString;
 using static TwoLayerChainSim.Commands.Plan.Answer.PlanWords;
@@ -36,31 +35,7 @@ internal sealed class DeadlineAnswer : PlanAnswer
 
     public override string? LikelyAnswer => _verdict.Outcome == DeadlineOutcome.LikelyMet ? _verdict.Text : null;
 
-    /// <remarks>A deadline that is missed only with failed sites does not change the exit code.</remarks>
-    public override IEnumerable<Verdict> Verdicts
-    {
-        get
-        {
-            if (_result.Outage is not { } outage)
-            {
-                return base.Verdicts;
-            }
-
-            var claim = $"The deadline is met with {outage.Variation.Words}";
-            var evidence = outage.StopsServer
-                ? DescribeLostServer(Study)
-                : $"{Number(outage.Seconds)} s in {outage.Samples.Length} runs";
-            return base.Verdicts.Append(!outage.MissesDeadline
-                ? new Verdict(claim, "holds", IsAsExpected: true, evidence)
-                : new Verdict(claim, "does not hold", IsAsExpected: null, evidence));
-        }
-    }
-
-    protected override ImmutableArray<ScenarioOverride> MappedChanges => _result.Outage?.Variation.Changes ?? [];
-
     private PlanTarget Deadline => Study.Deadline;
-
-    private bool IsLateInOutage => _result.Outage is { MissesDeadline: true };
 
     private string Title => $"Episodes with {Names(_chosen)}"
         + (NameOutage(Study) is { } outage ? $"; each change is tested with {outage}" : string.Empty);
@@ -73,7 +48,7 @@ internal sealed class DeadlineAnswer : PlanAnswer
             BriefTable = BuildBriefTable(options),
             Explanation = [.. Explain()],
             FigureId = DeadlineFigure.Id,
-            Findings = [.. ListFindings(), .. Caveat.From(CaveatKind.FixedShards, _verdict.DescribeUntriedShards())],
+            Findings = [.. ListFindings()],
         };
         List<Figure> figures = [.. drawCandidates()];
         if (options.Length > 0)
@@ -84,8 +59,8 @@ internal sealed class DeadlineAnswer : PlanAnswer
         var content = new ReportContent(figures, answer) { Tables = Tables.With(_result.Assumptions, _result.Advice) };
         if (Study.SeeksSites)
         {
-            return new SiteAnswer(Study, State, _chosen) { IsDeadlineMet = State.Best is not null && !IsLateInOutage }
-                .Extend(content);
+            var isMet = DeadlineDecision.FindAdvice(Study, _result) is not null;
+            return new SiteAnswer(Study, State, _chosen) { IsDeadlineMet = isMet }.Extend(content);
         }
 
         if (_result.Shards is null)
@@ -94,15 +69,14 @@ internal sealed class DeadlineAnswer : PlanAnswer
         }
 
         // table.csv has the options only if there are remedies.
-        var advised = IsLateInOutage ? LayoutLever.FindAdvised(State, _result.Advice) : State.Answer;
-        var shards = new ShardTables(Study, _result.Shards, advised);
+        var shards = new ShardTables(Study, _result.Shards, State.Answer);
         if (_result.Advice.Recommended.Length == 0 || Study.HasShardList)
         {
             answer = answer with { Table = shards.Rounded, FigureId = shards.Draw()?.Id ?? DeadlineFigure.Id };
         }
 
         var hasOtherOptions = (State.Best == State.Candidates[0] && options.Length > 1)
-            || _result.Advice.Recommended.Length > 0 || _result.Outage is not null || _result.FewerDevices is not null;
+            || _result.Advice.Recommended.Length > 0 || Study.HasOutages || _result.FewerDevices is not null;
         if (!hasOtherOptions || Study.HasShardList)
         {
             answer = answer with { BriefTable = shards.Brief };
@@ -122,7 +96,7 @@ internal sealed class DeadlineAnswer : PlanAnswer
         yield return _verdict.Outcome is DeadlineOutcome.Met or DeadlineOutcome.Missed ? Confirmed : string.Empty;
         yield return _verdict.DescribeOtherChain();
         yield return CapacityAnswer.DescribeFewer(_result.FewerDevices);
-        if (IsAboutBackhaul(_chosen) && State.Best == State.Candidates[0])
+        if (IsAboutBackhaul(_chosen) && State.Best is not null && _verdict.NextLowerRate is null)
         {
             yield return "Slower links were not tried.";
         }
@@ -132,7 +106,6 @@ internal sealed class DeadlineAnswer : PlanAnswer
     {
         var search = new SearchFindings(Study, _result)
         {
-            Outage = _result.Outage,
             HasLikelyAnswer = _verdict.Outcome == DeadlineOutcome.LikelyMet,
         };
 
@@ -158,22 +131,13 @@ internal sealed class DeadlineAnswer : PlanAnswer
     {
         var advice = _result.Advice;
         List<DeadlineOption> options = [];
-        var sitesUp = string.Empty;
-        if (NameOutage(Study) is { } outage)
+        var outage = NameOutage(Study) is { } words ? $", {words}" : string.Empty;
+        options.Add(new DeadlineOption("as planned, all sites up", _chosen.AllSitesUp));
+        options.Add(new DeadlineOption($"as planned{outage}", [.. _chosen.Samples, .. advice.Unchanged]));
+        if (State.Best is not null && _verdict.NextLowerRate is { } lower)
         {
-            sitesUp = ", all sites up";
-            options.Add(new DeadlineOption($"as planned{sitesUp}", [.. _chosen.Samples]));
-            options.Add(new DeadlineOption($"as planned, {outage}", _result.Outage?.Samples ?? advice.Unchanged));
-        }
-        else
-        {
-            options.Add(new DeadlineOption("as planned", [.. _chosen.Samples, .. advice.Unchanged]));
-        }
-
-        var cheaper = State.Candidates.TakeWhile(candidate => candidate != _chosen).LastOrDefault();
-        if (IsAboutBackhaul(_chosen) && State.Best is not null && cheaper is not null)
-        {
-            options.Add(new DeadlineOption($"only {cheaper.Choices[0].Value}{sitesUp}", [.. cheaper.Samples]));
+            var shards = lower.Shards == _chosen.Shards ? "" : $" with {Phrases.Count([lower.Shards], "shard")}";
+            options.Add(new DeadlineOption($"only {lower.Choices[0].Value}{shards}", [.. lower.Samples]));
         }
 
         options.AddRange(advice.Recommended.Select(way => CreateOption(way, MarkEstimate(SpellOut(way.Step), way))));

@@ -18,7 +18,33 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
 
     public DeadlineOutcome Outcome { get; } = DeadlineDecision.Judge(study, result);
 
-    public string Text => $"{DescribeOutcome()} {DescribeWays()}{DescribeLargestModel()}".TrimEnd();
+    /// <remarks>The outcome gives up its details before the remedy drops out of the headline.</remarks>
+    public string Text
+    {
+        get
+        {
+            var (full, ways) = (DescribeOutcome(), DescribeWays());
+            if (ways.Length == 0)
+            {
+                return $"{full} {DescribeLargestModel()}".TrimEnd();
+            }
+
+            var brief = DescribeOutcome(_design.Name, isBrief: true);
+            return ChooseFitting($"{full} {ways}", $"{brief} {ways}", $"{ShortestOutcome} {ways}");
+        }
+    }
+
+    /// <summary>The fastest candidate with the next lower rate between sites; null if there is none.</summary>
+    public PlanCandidate? NextLowerRate => !IsAboutBackhaul(chosen) ? null : _state.Candidates
+        .GroupBy(row => row.Choices[0].Value).TakeWhile(rate => rate.Key != chosen.Choices[0].Value).LastOrDefault()
+        ?.MinBy(row => row.Samples.Count > 0 ? study.Deadline.Measure(row.Samples) : double.PositiveInfinity);
+
+    private string ShortestOutcome => Outcome switch
+    {
+        DeadlineOutcome.Missed => "The deadline is missed.",
+        DeadlineOutcome.LikelyMissed or DeadlineOutcome.MissedSoFar => "The deadline seems missed.",
+        _ => "The deadline is not confirmed.",
+    };
 
     /// <summary>If the plan varies the scheme, the names of the candidates include the design.</summary>
     private bool IsDesignVaried => PlanStudy.IsVaried(study.Scenario, DesignNames.Key);
@@ -28,29 +54,20 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
         ? Names(chosen)
         : $"{_design.Name} with {(HasFixedShards ? $"{Shards} and " : string.Empty)}{Names(chosen)}";
 
-    /// <summary>True if the advised rate holds only for the shards that the search did not vary.</summary>
-    private bool HasFixedShards => IsAboutBackhaul(chosen) && _design.HasShards;
+    /// <summary>True if the advised rate holds only for the number of shards that the user gave.</summary>
+    private bool HasFixedShards => IsAboutBackhaul(chosen) && chosen.Choices.Length == 1 && _design.HasShards;
 
     private string Shards => Phrases.Count([study.ScenarioOf(chosen).Settings.World.Shards], "shard");
 
     private bool HasOtherTargets => study.Targets.Length > 1;
 
     /// <summary>Returns the first sentences of the verdict, which need no runs of remedies.</summary>
-    /// <remarks>If they are too long, they omit the varied keys.</remarks>
-    public string DescribeOutcome() =>
-        ChooseFitting(DescribeOutcome(Option), DescribeOutcome("the option of the table"));
-
-    /// <summary>Names the option that also searches the shards; empty if they are chosen, or cannot be more.</summary>
-    public string DescribeUntriedShards()
+    /// <remarks>If they are too long, they omit the design, or else the varied keys.</remarks>
+    public string DescribeOutcome()
     {
-        var most = ShardAxis.CountMost(study.Scenario, study.Scenario.Settings.World.MecNodes);
-        if (!HasFixedShards || most < 2 || study.Scenario.IsSet(Flag.Shards.Key))
-        {
-            return string.Empty;
-        }
-
-        var counts = string.Join(',', new[] { 1, 2, Math.Min(most, 4), Math.Min(most, 8) }.Distinct());
-        return $"More shards can relieve the links. To search both, add {Flag.Shards.Option} {counts}.";
+        string[] options = [Option, Names(chosen), "the option of the table"];
+        var outcomes = options.Select(option => DescribeOutcome(option, isBrief: false));
+        return ChooseFitting([.. outcomes.Select(outcome => outcome + DescribeCheaper())]) + DescribeUntriedRates();
     }
 
     /// <summary>Says whether the other chain alone meets a missed deadline; empty if it was not tried.</summary>
@@ -84,28 +101,20 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
         };
     }
 
-    private string DescribeOutcome(string option)
+    private string DescribeOutcome(string option, bool isBrief)
     {
         var deadline = NameDeadline(study);
-        if (result.Outage is { MissesDeadline: true } outage)
-        {
-            var doubt = Outcome == DeadlineOutcome.Met ? string.Empty : " (not confirmed)";
-            var cause = outage.Samples.Any(run => run.IsOverloaded) ? "the transactions overload a chain, so " : "";
-            return outage.StopsServer
-                ? $"{DescribeLostServer(study)} With all sites up, {deadline} is met{doubt}."
-                : $"With {outage.Variation.Words}, {cause}episodes miss {deadline}. "
-                    + $"With all sites up, {option} meets it{doubt}.";
-        }
-
-        var targets = HasOtherTargets ? $"{deadline} and the other targets" : deadline;
+        var targets = (HasOtherTargets ? $"{deadline} and the other targets" : deadline) + NameDespiteOutage(study);
         var success = $"{Phrases.Capitalise(option)} meets {targets}";
-        var miss = Phrases.Capitalise(DescribeMiss(deadline));
+        var outage = NameOutage(study) is { } words ? $"with {words}, " : string.Empty;
+        var miss = Phrases.Capitalise(outage + (isBrief ? $"{option} misses {deadline}" : DescribeMiss(deadline)));
         return Outcome switch
         {
             DeadlineOutcome.Met when chosen.SoleDesign is not null => $"{success}.",
-            DeadlineOutcome.Met => $"Use {option}: {DescribeRank()} {targets}.{DescribeUntriedRates()}",
+            DeadlineOutcome.Met => $"Use {option}: {DescribeRank()} {targets}.",
             DeadlineOutcome.LikelyMet => $"{success}{Likely}.",
             DeadlineOutcome.MetSoFar => $"{success}{SoFar}.",
+            DeadlineOutcome.TooClose => Phrases.Capitalise($"{outage}{option} is too close to {deadline} to tell."),
             _ when _state.Candidates.Any(row => row.HasOpenDoubt) =>
                 $"{miss} in the worse case of the attackers' exclusion (not confirmed).",
             DeadlineOutcome.MissedSoFar => $"{miss}{SoFar}.",
@@ -116,18 +125,29 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
 
     private string DescribeRank()
     {
-        var soFar = _state.Open.Length > 0 || _state.UntriedSites is not null ? " so far" : string.Empty;
+        var isOpen = _state.Open.Length > _state.CloseCalls.Length;
+        var soFar = isOpen || _state.UntriedSites is not null ? " so far" : string.Empty;
         var hasDoubt = _state.Candidates.Any(row => row.Verdict == PlanVerdict.Refused && row.HasOpenDoubt);
-        var clearly = hasDoubt || SiteAnswer.ListCloseCalls(_state, chosen).Length > 0 ? " clearly" : string.Empty;
+        var clearly = hasDoubt || DescribeCheaper().Length > 0 ? " clearly" : string.Empty;
         var best = IsAboutBackhaul(chosen) ? "the lowest rate tried" : "the cheapest option";
         return study.SeeksSites ? $"the fewest sites{soFar} that{clearly} meet" : $"{best}{soFar} that{clearly} meets";
     }
 
+    /// <summary>Says that an option below the confirmed one is a close call; empty if none is.</summary>
+    private string DescribeCheaper()
+    {
+        if (Outcome == DeadlineOutcome.Met && SiteAnswer.ListCloseCalls(_state, chosen).Length > 0)
+        {
+            return " A smaller number is too close to tell.";
+        }
+
+        return _state.CloseCalls.Length > 0 ? $" {CheaperIsClose}" : string.Empty;
+    }
+
     /// <summary>The steps between rates are wide, so a rate between two of them may suffice.</summary>
-    private string DescribeUntriedRates() =>
-        IsAboutBackhaul(chosen) && _state.Candidates.TakeWhile(row => row != chosen).LastOrDefault() is { } lower
-            ? $" The next lower one was {lower.Choices[0].Value}."
-            : string.Empty;
+    private string DescribeUntriedRates() => Outcome == DeadlineOutcome.Met && NextLowerRate is { } lower
+        ? $" The next lower rate was {lower.Choices[0].Value}."
+        : string.Empty;
 
     private string DescribeMiss(string deadline)
     {
@@ -136,6 +156,8 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
         return chosen switch
         {
             _ when IsDesignVaried => $"every candidate{scope} misses {targets}",
+            { IsOverloaded: true } when study.HasOutages =>
+                $"the transactions overload a chain, so {_design.Name} misses {targets}",
             _ when _state.Candidates.Length == 1 => $"{_design.Name} misses {targets}",
             _ when study.SeeksSites => $"{_design.Name} misses {targets} with "
                 + Phrases.Count(_state.Candidates.Where(row => row.Samples.Count > 0).Select(row => row.Sites), "site"),

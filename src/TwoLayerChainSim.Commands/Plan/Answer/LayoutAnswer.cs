@@ -167,11 +167,6 @@ internal sealed class LayoutAnswer : PlanAnswer
         {
             yield return new Caveat(CaveatKind.TaskWindow, TaskReport.PartialWindow);
         }
-
-        if (Study.Scenario.Settings.Plan.Outages > 0)
-        {
-            yield return new Caveat(CaveatKind.OutagesNotSimulated, "The delays are with all sites up.");
-        }
     }
 
     private Estimate Delay((PlanCandidate Row, int Task) one) => _survey.EstimateDelay(one.Row, [one.Task]);

@@ -21,12 +21,15 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
     /// <summary>The verdict while it is likely but not confirmed; otherwise null.</summary>
     public virtual string? LikelyAnswer => null;
 
-    /// <summary>The machine-readable verdicts.</summary>
-    public virtual IEnumerable<Verdict> Verdicts => [CreateTargetVerdict()];
+    /// <summary>The machine-readable verdict.</summary>
+    public Verdict Verdict => CreateTargetVerdict();
+
+    /// <summary>The answer without figures and map.</summary>
+    public StudyAnswer Plain => AddSharedParts(Build(() => []).Answer);
 
     /// <summary>The loads of the advice; null if there is none, or if its runs recorded no loads.</summary>
     public DeploymentLoads? Loads => field ??= result.Chosen is { } advice
-        ? DeploymentLoads.Create(Study.ScenarioOf(advice), NetworkLoads.Average(PlanSample.ListLoads(advice.Samples)))
+        ? DeploymentLoads.Create(Study.ScenarioOf(advice), NetworkLoads.Average(PlanSample.ListLoads(advice.UsualRuns)))
         : null;
 
     protected PlanStudy Study { get; } = study;
@@ -42,9 +45,6 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
     /// <summary>The candidates that the answer compares.</summary>
     protected virtual ImmutableArray<PlanCandidate> Rows => State.Candidates;
 
-    /// <summary>The changes that the map shows.</summary>
-    protected virtual ImmutableArray<ScenarioOverride> MappedChanges => [];
-
     /// <summary>The words before the verdict if it answers another question than was asked.</summary>
     protected virtual string Scope => Study.SeeksCapacity && State.Runs > 0
         ? $"No number of devices {Shortfall}, so this is for only {Study.Scenario.Settings.Plan.Devices:N0}. "
@@ -55,8 +55,7 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
         (result.Chosen ?? State.Candidates.LastOrDefault(row => row.Samples.Count > 0))?.Samples ?? []);
 
     /// <summary>The reason why no capacity was found. The fewest devices may still just meet the deadline.</summary>
-    private string Shortfall =>
-        State.Best is not null && Study.Scenario.Settings.Plan.Outages == 0 ? "fits safely" : "was found to fit";
+    private string Shortfall => State.Best is not null ? "fits safely" : "was found to fit";
 
     public static PlanAnswer Create(PlanStudy study, PlanResult result) => result switch
     {
@@ -105,7 +104,11 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
 
     private ResolvedScenario GetShownScenario() => Study.ScenarioOf(result.Chosen ?? State.Candidates[0]);
 
-    private IReportMap? DrawMap() => WorldMap.Create(GetShownScenario().With(MappedChanges).Scenario!, Loads?.Loads);
+    private IReportMap? DrawMap()
+    {
+        var shown = result.Chosen is { } chosen ? Study.GetFirstRun(chosen).Scenario : GetShownScenario();
+        return WorldMap.Create(shown, Loads?.Loads);
+    }
 
     private StudyAnswer AddSharedParts(StudyAnswer answer)
     {
@@ -122,7 +125,7 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
         answer = answer with { Findings = [.. Caveat.From(CaveatKind.Reversal, Workforce), .. answer.Findings] };
         answer = answer.With(Caveat.From(CaveatKind.FewSites, Findings.DescribeFewSites()));
         answer = answer.With(Caveat.From(CaveatKind.TransferError, TransferMargin.Describe(Study, result)));
-        answer = answer.With(load.ListFindings());
+        answer = answer.With(load.ListFindings()).With(Findings.ListLostUpdates());
         answer = answer.With(State.Runs == 0 ? [Setup.DescribeDeployment()] : []);
         var method = FailureText.DescribeMethod(result.Failures);
         answer = answer.With(StudyFinding.From("failures", Importance.Detail, method))
@@ -135,7 +138,9 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
             // That the chains held under a fault is no answer to the question, and would displace it.
             NamesFailures = !(result.Chosen is { } chosen ? [chosen] : State.Candidates).Any(HasTrouble),
             Explanation = [.. explanation],
-            FollowUps = State.Best is null ? [] : [new("run", RecommendedScenario.FileName)],
+            FollowUps = DeadlineDecision.FindAdvice(Study, result) is null
+                ? []
+                : [new("run", RecommendedScenario.FileName)],
         };
         return answer
             .MoveToSection("What could change?", DeadlineFigure.Id, "remedies", "headroom", "refused-candidate")

@@ -13,6 +13,9 @@ namespace TwoLayerChainSim.Commands.Plan.Answer;
 /// <summary>The findings that any question of a plan can have: on safety, left-out rows and assumptions.</summary>
 internal sealed class PlanFindings(PlanStudy study, PlanResult result)
 {
+    /// <summary>The smallest share of lost updates that is no rounding error.</summary>
+    private const double MinLostShare = 1e-9;
+
     private readonly PlanState _state = result.State;
 
     /// <summary>Lists all findings of an answer that rests on a survey or a capacity, and not on a search.</summary>
@@ -38,13 +41,14 @@ internal sealed class PlanFindings(PlanStudy study, PlanResult result)
         }
 
         var text = DescribeSafety(safety, study.HasAttackers);
+        var thresholds = new StudyFinding("capture", Importance.Detail, DescribeThresholds(safety.Thresholds));
         if (!study.HasAttackers)
         {
             // Validators are public, so an attacker can choose them.
-            return [new("capture", safety.HasFewValidators ? Importance.Setup : Importance.Detail, text)];
+            return [new("capture", safety.HasFewValidators ? Importance.Setup : Importance.Detail, text), thresholds];
         }
 
-        return [WeighRisk(safety, text), .. LimitRiskToChain(study.ScenarioOf(chosen))];
+        return [WeighRisk(safety, text), thresholds, .. LimitRiskToChain(study.ScenarioOf(chosen))];
     }
 
     /// <summary>Warns of a chain on fewer sites than it needs to tolerate a fault; otherwise empty.</summary>
@@ -82,6 +86,32 @@ internal sealed class PlanFindings(PlanStudy study, PlanResult result)
             $"Ask again with {Flag.Validators.Option} {safe.Validators} for {Names(safest)}{risk}.");
     }
 
+    /// <summary>Says what the question's outage costs besides time; nothing without one.</summary>
+    public IEnumerable<StudyFinding> ListLostUpdates()
+    {
+        if (result.Chosen is not { AllSitesUp.IsEmpty: false } chosen)
+        {
+            return [];
+        }
+
+        // Where absent devices make the runs differ, only those of the same replication are comparable.
+        var isConstant = chosen.AllSitesUp.DistinctBy(run => run.Updates).Count() == 1;
+        var pairs = (
+            from down in chosen.Samples
+            from up in chosen.AllSitesUp
+            where isConstant || down.Replication == up.Replication
+            select (Down: down.Updates, Up: up.Updates)).ToArray();
+        var lostShare = 1 - (pairs.Sum(pair => pair.Down) / pairs.Sum(pair => pair.Up));
+        if (lostShare >= MinLostShare)
+        {
+            var cost = $"The outage costs {Number(100 * lostShare)} % of the updates";
+            return [new Caveat(CaveatKind.CutOff, $"{cost}; no episode waits for devices that are cut off.")];
+        }
+
+        const string NoLoss = "The outage costs no updates: neighbouring sites take over the devices.";
+        return StudyFinding.From("cut-off", Importance.Detail, double.IsNaN(lostShare) ? string.Empty : NoLoss);
+    }
+
     public IEnumerable<StudyFinding> ListKnown() =>
         StudyFinding.From("known-beforehand", Importance.Detail, new PlanSetup(study, result).ListKnown());
 
@@ -89,9 +119,9 @@ internal sealed class PlanFindings(PlanStudy study, PlanResult result)
     /// <param name="isNotable">True if the changed delay matters even if the same candidate is chosen.</param>
     public StudyFinding DescribeAssumption(AssumptionEffect effect, bool isNotable = false)
     {
-        var state = NameState(study, result.Judged) is { } words ? $", and {words}" : string.Empty;
+        var state = NameOutage(study) is { } words ? $", and {words}" : string.Empty;
         var text = $"With {effect.Variation.Words}{state}, {DescribeEffect(effect)}.";
-        if (effect.Choice != GetAnswerWithout(effect))
+        if (effect.Choice?.Key != GetAnswerWithout(effect)?.Key)
         {
             return new Caveat(CaveatKind.Reversal, text);
         }
@@ -140,7 +170,7 @@ internal sealed class PlanFindings(PlanStudy study, PlanResult result)
     {
         var present = result.Chosen!;
         var delay = $"about {Number(effect.Seconds)} s";
-        if (effect.Choice == present)
+        if (effect.Choice?.Key == present.Key)
         {
             return GetAnswerWithout(effect) is null
                 ? $"the deadline is met: an episode takes {delay}"

@@ -21,7 +21,8 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
     {
         // The table of shards has the risky ones, and the answer explains every number of a list.
         var leftOut = _state.Candidates
-            .Where(candidate => candidate.Verdict == PlanVerdict.LeftOut && !study.HasShardList && !study.SeeksSites)
+            .Where(candidate => candidate.Verdict == PlanVerdict.LeftOut && !study.HasShardList)
+            .Where(_ => !study.SeeksSites && !study.SeeksBackhaul)
             .Where(candidate => study.Survey != SurveyKind.Shards || candidate.Reason != PlanReason.TooRisky)
             .Where(candidate => !(study.HasTotalLoad && candidate.IsOverloaded))
             .GroupBy(PlanWords.DescribeReason)

@@ -20,13 +20,15 @@ internal static partial class PlanWords
     public const string Likely = " (likely, but not confirmed)";
     public const string SoFar = " so far (not confirmed)";
     public const string Confirmed = "The runs confirm this with 95 % confidence.";
+    public const string CloseCall = "too close to call";
+    public const string CheaperIsClose = "A cheaper one is too close to tell.";
     public const string Use = "<- use";
     public const string Percentile = "95 % within";
     public const string SlowEpisode = "Slow episode (95th percentile)";
     public const string OnTime = "Episodes on time";
 
     private const string Shards = "gmuc.shards";
-    private const string Backhaul = "backbone.rate";
+    private const string Backhaul = PlanFlags.BackhaulKey;
 
     /// <summary>Lists candidates by their varied values, such as "1, 2 or 3 shards".</summary>
     public static string Names(params IReadOnlyList<PlanCandidate> candidates)
@@ -44,6 +46,12 @@ internal static partial class PlanWords
         if (candidates[0].IsOfSiteSearch)
         {
             return Phrases.JoinFirst(candidates.Select(NameSites));
+        }
+
+        if (candidates[0].Choices is [(Backhaul, _), (Shards, _)])
+        {
+            return Phrases.JoinFirst(candidates.Select(
+                row => $"{Describe(Shards, $"{row.Shards}")} and {Describe(Backhaul, row.Choices[0].Value)}"));
         }
 
         if (candidates[0].Choices is [var (key, _)])
@@ -97,11 +105,18 @@ internal static partial class PlanWords
     public static string? NameOutage(PlanStudy study) =>
         study.Scenario.Settings.Plan.Outages > 0 ? PlanVariation.Outage(study.Scenario).Words : null;
 
-    /// <summary>Names the state of the runs behind some advice; null unless a deadline has outages.</summary>
-    public static string? NameState(PlanStudy study, PlanCandidate? judged) =>
-        study.HasTargets && NameOutage(study) is { } outage
-            ? (judged?.SitesDown is null ? "all sites up" : outage)
-            : null;
+    /// <summary>Returns the end of a headline's claim; empty without outages. Its table has their number.</summary>
+    public static string NameDespiteOutage(PlanStudy study) => study.Scenario.Settings.Plan.Outages switch
+    {
+        0 => string.Empty,
+        1 => " despite the outage",
+        _ => " despite the outages",
+    };
+
+    /// <summary>Adds the question's outage to the title of a table.</summary>
+    public static string AddOutage(PlanStudy study, string title) => NameOutage(study) is { } outage
+        ? Phrases.Capitalise($"{title}{(title.Length > 0 ? ", " : "")}with {outage}")
+        : title;
 
     /// <summary>Says that the outages of the question can stop a design with a server.</summary>
     public static string DescribeLostServer(PlanStudy study) => "Learning stops if the "
@@ -117,6 +132,7 @@ internal static partial class PlanWords
         PlanReason.TooRisky => "unsafe-committee: capture probability",
         PlanReason.RiskUnknown => "unsafe-committee: its sites do not vote, so its risk of capture is unknown",
         PlanReason.StoppedByOutages => "unsafe-committee: the outages could stop a shard",
+        PlanReason.LostServer => "impossible: the outages could stop its server",
         PlanReason.TooFewSites => "impossible: more shards than sites",
         var reason => KeyChoice.Word($"{reason}"),
     };
@@ -177,6 +193,11 @@ internal static partial class PlanWords
             : $"With {placed}, the risk that a shard breaks is {FormatRisk(safety.Risk)}. {chosen}";
     }
 
+    /// <summary>Says how many compromised sites of one shard do which harm.</summary>
+    public static string DescribeThresholds(FaultThresholds sites) =>
+        $"It takes {Phrases.Count([sites.Halt], "compromised site")} to halt a shard, {sites.Fork} to fork it, and "
+        + $"{sites.Forge} to forge a block.";
+
     /// <summary>Formats a risk with two significant digits. Only a certain capture reads as 100 %.</summary>
     public static string FormatRisk(Risk risk) => risk.Probability switch
     {
@@ -210,8 +231,9 @@ internal static partial class PlanWords
     public static bool IsAboutShards(PlanCandidate candidate) =>
         candidate is { SoleDesign: null, Key.Swept: [{ Key: Shards }] };
 
-    /// <summary>Returns whether the rate of the links between sites is the only key that varies.</summary>
-    public static bool IsAboutBackhaul(PlanCandidate candidate) => candidate.Key.Swept is [{ Key: Backhaul }];
+    /// <summary>Returns whether only the rate between sites varies, and perhaps the shards.</summary>
+    public static bool IsAboutBackhaul(PlanCandidate candidate) =>
+        candidate.Key.Swept is [{ Key: Backhaul }] or [{ Key: Backhaul }, { Key: Shards }];
 
     private static string NameSites(PlanCandidate candidate) => Phrases.Count([candidate.Sites], "site")
         + (candidate.Safety is null ? string.Empty : $" in {Phrases.Count([candidate.Shards], "shard")}");

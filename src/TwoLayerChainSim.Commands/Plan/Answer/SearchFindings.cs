@@ -1,8 +1,6 @@
 using TwoLayerChainSim.Answers.Findings;
 using TwoLayerChainSim.Answers.Findings.Caveats;
-using TwoLayerChainSim.Answers.Findings.Failures;
 using TwoLayerChainSim.Answers.Formatting;
-using TwoLayerChainSim.Commands.Plan.Advice;
 using TwoLayerChainSim.Commands.Plan.Questions;
 using TwoLayerChainSim.Commands.Plan.Results;
 using TwoLayerChainSim.Commands.Plan.Search;
@@ -21,9 +19,6 @@ internal sealed class SearchFindings(PlanStudy study, PlanResult result)
     private readonly PlanState _state = result.State;
     private readonly PlanFindings _common = new(study, result);
 
-    /// <summary>The effect of failed sites on the best candidate; null if it was not simulated.</summary>
-    public OutageEffect? Outage { get; init; }
-
     /// <summary>True if the verdict calls the best candidate a likely answer.</summary>
     public bool HasLikelyAnswer { get; init; }
 
@@ -37,12 +32,8 @@ internal sealed class SearchFindings(PlanStudy study, PlanResult result)
         List<StudyFinding> findings = [];
         if (_state.Best is { } best)
         {
-            findings.Add(new("best-candidate", Importance.Detail, DescribeBest(best)));
-            if (Outage is not null)
-            {
-                findings.Add(DescribeLostUpdates(Outage));
-            }
-
+            var outage = NameOutage(study) is { } words ? $", with {words}" : string.Empty;
+            findings.Add(new("best-candidate", Importance.Detail, $"{DescribeResults(best)}{outage}."));
             findings.AddRange(Caveat.From(CaveatKind.LedgerProblems, DescribeLedgerProblems(best)));
         }
 
@@ -71,29 +62,9 @@ internal sealed class SearchFindings(PlanStudy study, PlanResult result)
             .Select(candidate => DescribeOpen(candidate, Names(candidate), study.Targets));
         findings.AddRange(StudyFinding.From("refused-candidate", Importance.Detail, DescribeRefused()));
         findings.AddRange(Caveat.From(CaveatKind.OpenCandidate, explained));
+        var close = _state.CloseCalls.Take(MaxSentences).Select(row => DescribeOpen(row, Names(row), study.Targets));
+        findings.AddRange(StudyFinding.From("refused-candidate", Importance.Detail, close));
         return [.. findings, .. _common.ListKnown()];
-    }
-
-    private string DescribeBest(PlanCandidate best)
-    {
-        var results = DescribeResults(best);
-        if (Outage is null)
-        {
-            return study.Scenario.Settings.Plan.Outages > 0 ? $"{results}; outages were not tried." : $"{results}.";
-        }
-
-        if (Outage.StopsServer)
-        {
-            return $"{results}, with all sites up.";
-        }
-
-        results += $"; with {Outage.Variation.Words}, {Number(Outage.Seconds)} s ({Outage.Samples.Length} runs)";
-        if (Outage.MissesDeadline)
-        {
-            return $"{results}, which misses the deadline; the longest stage is then '{Outage.Stage}'.";
-        }
-
-        return $"{results}.";
     }
 
     /// <summary>Describes the refused candidate that is nearest to the answer, or else to the targets.</summary>
@@ -122,25 +93,6 @@ internal sealed class SearchFindings(PlanStudy study, PlanResult result)
         ? $"Busiest: {Stations(busy.Kind)} ({EstimateText.Percent(busy.Share)} busy)."
         : string.Empty;
 
-    private StudyFinding DescribeLostUpdates(OutageEffect outage)
-    {
-        if (outage.StopsServer)
-        {
-            var standby = HintUnlessChosen(study, "network.servers-fail", $"{StatusText.StandbyAdvice}. ");
-            var advice = $"{standby}A blockchain such as FLchain needs no standby.";
-            return new Caveat(CaveatKind.CutOff, advice);
-        }
-
-        if (outage.LostShare > 0)
-        {
-            var cost = $"The outage costs {Number(100 * outage.LostShare)} % of the updates";
-            return new Caveat(CaveatKind.CutOff, $"{cost}; no episode waits for devices that are cut off.");
-        }
-
-        const string NoLoss = "The outage costs no updates: neighbouring sites take over the devices.";
-        return new("cut-off", Importance.Detail, NoLoss);
-    }
-
     /// <summary>Lists the open candidates that cast doubt on the verdict.</summary>
     private PlanCandidate[] ListDoubtful()
     {
@@ -150,9 +102,10 @@ internal sealed class SearchFindings(PlanStudy study, PlanResult result)
             return [];
         }
 
-        // Only a cheaper candidate can replace a likely answer.
+        // Only a cheaper candidate can replace a likely answer. The verdict itself mentions the close calls.
         var best = _state.Best;
-        return HasLikelyAnswer ? [.. _state.Open.TakeWhile(candidate => candidate != best)] : _state.Open;
+        var open = HasLikelyAnswer ? _state.Open.TakeWhile(candidate => candidate != best) : _state.Open;
+        return [.. open.Except(_state.CloseCalls)];
     }
 
     private string DescribeResults(PlanCandidate candidate) =>

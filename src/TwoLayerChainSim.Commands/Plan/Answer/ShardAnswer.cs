@@ -32,7 +32,7 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
             BriefTable = shards.Brief with { Note = members ?? string.Empty },
             FigureId = ShardFigure.Id,
         };
-        answer = answer.With(ListLimitsOfDelays()).With(Findings.ListForSurvey(DescribePublicNetwork()));
+        answer = answer.With(Findings.ListForSurvey(DescribePublicNetwork()));
         return shards.AddTo(new ReportContent(drawCandidates(), answer) { Tables = Tables.All });
     }
 
@@ -47,17 +47,6 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
     {
         Explanation = _survey.IsNoneSafe ? [DescribeSafety(_survey.Safest!.Safety!, hasAttackers: true)] : [],
     };
-
-    private IEnumerable<StudyFinding> ListLimitsOfDelays()
-    {
-        if (_survey.Runs > 0 && Study.Scenario.Settings.Plan.Outages > 0)
-        {
-            var outages = LoadScreen.IncludesOutages(Study)
-                ? "The load was also tested with the outages."
-                : "With --deadline, the outages are simulated too.";
-            yield return new Caveat(CaveatKind.OutagesNotSimulated, $"The delays are with all sites up. {outages}");
-        }
-    }
 
     private IEnumerable<StudyFinding> DescribePublicNetwork()
     {
@@ -125,7 +114,7 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
         if (fastest is null || _survey.Safe.Contains(fastest)
             || GetMean(best) <= SurveyDecision.SimilarDelayRatio * GetMean(fastest))
         {
-            return $"Use {Names(best)}: an episode takes {FormatDelay(best)}. "
+            return $"Use {Names(best)}: an episode takes {FormatDelay(best)}{NameDespiteOutage(Study)}. "
                 + DescribeMoreShards(best, more, fastest);
         }
 

@@ -28,6 +28,19 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
             row => row.Safety is null ? null : row.Safety.Risk.IsUpperBound ? "upper-bound" : "exact"),
         new("sites_to_break_one", "integer", "The fewest chosen sites that break a chain.",
             row => row.Safety?.SitesToBreakOne),
+        new("sites_to_halt", "integer", "The fewest that leave a chain without a quorum.",
+            row => row.Safety?.Thresholds.Halt),
+        new("sites_to_fork", "integer", "The fewest that make it decide two different blocks.",
+            row => row.Safety?.Thresholds.Fork),
+        new("sites_to_forge", "integer", "The fewest that make it decide an invalid block.",
+            row => row.Safety?.Thresholds.Forge),
+    ];
+
+    private static Column<PlanCandidate>[] ThresholdColumns { get; } =
+    [
+        new("Halt", row => row.Safety?.Thresholds.Halt),
+        new("Fork", row => row.Safety?.Thresholds.Fork),
+        new("Forge", row => row.Safety?.Thresholds.Forge),
     ];
 
     private static Column<PlanCandidate>[] ExactLoadColumns { get; } =
@@ -96,6 +109,7 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
             string?[] title =
             [
                 chosen?.Size?.Words,
+                survey.Runs > 0 ? PlanWords.NameOutage(study) : null,
                 survey.Runs > 1 ? "means ± 95 % intervals" : null,
                 showsLearning ? "rates of all tasks" : null,
                 study.HasTotalLoad ? "bound on checked transactions" : null,
@@ -136,15 +150,24 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
                 columns.Add(new(heading, row => survey.HasWorked(row) ? formatDelay(GetMean(row)) : null));
             }
 
-            if (delays.Count > 1 && !study.HasTotalLoad && !study.HasTargets)
+            var asksForSafety = PlanAssumptions.AsksForSafety(study.Scenario);
+            if (delays.Count > 1 && !study.HasTotalLoad && !study.HasTargets && !asksForSafety)
             {
                 var cellSeconds = delays.Values.Max() / BarCells;
                 columns.Add(new("", row => DrawBar(delays.GetValueOrDefault(row.Key) / cellSeconds)));
             }
 
-            columns.Add(CreateSafetyColumn(study, "shard"));
+            columns.AddRange(asksForSafety ? ThresholdColumns : []);
+            columns.AddRange(asksForSafety && !study.HasAttackers ? [] : [CreateSafetyColumn(study, "shard")]);
             columns.Add(new("", row => Remark(row)));
             var title = chosen?.Size is { } size ? $"With {size.Words}" : string.Empty;
+            title = delays.Count > 0 ? PlanWords.AddOutage(study, title) : title;
+            if (asksForSafety)
+            {
+                title = "Compromised sites that halt a shard, fork it or forge a block"
+                    + (title.Length > 0 ? $"; episodes with {PlanWords.NameOutage(study)}" : string.Empty);
+            }
+
             return ResultTable.Of(Name, title, [.. columns], rows) with { ListsAskedValues = study.HasShardList };
         }
     }
@@ -257,6 +280,7 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
         { IsOverloaded: true } => TransactionText.Overloaded,
         { IsUnsafe: true } => "unsafe",
         { Reason: PlanReason.TooFewSites } => "impossible",
+        { IsCloseCall: true } => PlanWords.CloseCall,
         { Verdict: PlanVerdict.Refused } when study.Targets.Length == 1 => "late",
         _ => Judge(row),
     };

@@ -13,8 +13,7 @@ namespace TwoLayerChainSim.Commands.Plan.Answer;
 internal sealed class SiteAnswer(PlanStudy study, PlanState state, PlanCandidate chosen)
 {
     private const string Name = "delay-by-sites";
-    private const string Title = "Episodes by number of sites";
-    private const string CloseCall = "too close to call";
+    private const string CloseCall = PlanWords.CloseCall;
     private const int MaxRows = 3;
 
     /// <summary>For each number of sites that ran, the chosen candidate or else the fastest.</summary>
@@ -25,8 +24,9 @@ internal sealed class SiteAnswer(PlanStudy study, PlanState state, PlanCandidate
             .Select(same => same.MinBy(row => (row.Key != chosen.Key, study.Deadline.Measure(row.Samples)))!),
     ];
 
-    /// <summary>True if the chosen candidate meets the deadline, also with the question's sites down.</summary>
     public required bool IsDeadlineMet { get; init; }
+
+    private string Title => PlanWords.AddOutage(study, "Episodes by number of sites");
 
     private IEnumerable<PlanCandidate> ShownRows => _rows.Where(row => row.Sites <= chosen.Sites).TakeLast(MaxRows);
 

@@ -1,4 +1,6 @@
 using TwoLayerChainSim.Answers;
+using TwoLayerChainSim.Answers.Findings.Caveats;
+using TwoLayerChainSim.Answers.Findings.Failures;
 using TwoLayerChainSim.Answers.Page;
 using TwoLayerChainSim.Commands.Plan.Questions;
 using TwoLayerChainSim.Commands.Plan.Results;
@@ -16,6 +18,11 @@ internal sealed class TargetAnswer(PlanStudy study, PlanResult result, SurveyDec
 
     protected override ReportContent Build(Func<ImmutableArray<Figure>> drawCandidates)
     {
+        if (State.Candidates.All(row => row.Reason == PlanReason.LostServer))
+        {
+            return new ReportContent([], BuildLostServer()) { Tables = Tables.All };
+        }
+
         var shown = State.Best ?? State.Candidates[0];
         var isConfirmed = State.Answer is not null || (State.Open.Length == 0 && State.Runs > 0);
         var verdict = ChooseFitting(DescribeChoice(Names(shown)), DescribeChoice("the option marked in the table"));
@@ -29,13 +36,23 @@ internal sealed class TargetAnswer(PlanStudy study, PlanResult result, SurveyDec
         return shards is null ? content : new ShardTables(Study, shards, State.Answer).AddTo(content);
     }
 
+    private StudyAnswer BuildLostServer()
+    {
+        var standby = HintUnlessChosen(Study, "network.servers-fail", $"{StatusText.StandbyAdvice}. ");
+        var advice = new Caveat(CaveatKind.CutOff, $"{standby}A blockchain such as FLchain needs no standby.");
+        var table = Tables.ExcerptAround(State.Candidates[0], Tables.Brief);
+        return new(DescribeLostServer(Study), table) { Findings = [advice] };
+    }
+
     private string DescribeChoice(string option)
     {
-        var isAnyOpen = State.Open.Length > 0;
+        var isAnyOpen = State.Open.Length > State.CloseCalls.Length;
         if (State.Answer is not null)
         {
             var soFar = isAnyOpen ? " so far" : string.Empty;
-            return $"Use {option}: the cheapest option{soFar} that meets every target.";
+            return State.CloseCalls.Length > 0
+                ? $"Use {option}: the cheapest option{soFar} that clearly meets every target. {CheaperIsClose}"
+                : $"Use {option}: the cheapest option{soFar} that meets every target.";
         }
 
         if (State.Best is not null)

@@ -42,11 +42,6 @@ internal static class TransferMargin
             yield break;
         }
 
-        if (deadline.Outage is { MissesDeadline: false } outage)
-        {
-            yield return ($" with {outage.Variation.Words}", outage.Samples);
-        }
-
         foreach (var change in deadline.Advice.Recommended.Concat(deadline.Advice.FoundHeadroom))
         {
             yield return ($" with {change.Step.Words}", change.Samples);

@@ -26,6 +26,11 @@ internal sealed class CandidateScreen(PlanStudy study)
             return candidate.LeaveOutAsOverloaded(overload);
         }
 
+        if (study.HasOutages && factory.Scenario.Settings.StopsWithServer)
+        {
+            return candidate.LeaveOutFor(PlanReason.LostServer);
+        }
+
         // Building a run, without executing it, shows its chains.
         var world = factory.Create(replication: 0).World;
         candidate = candidate with { Safety = ChainSafety.Compute(factory.Scenario.Settings, world) };

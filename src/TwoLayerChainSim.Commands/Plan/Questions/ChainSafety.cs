@@ -27,6 +27,13 @@ internal sealed class ChainSafety
         IsStoppedByFaults = spare < 0;
         Outages = Math.Max(0, spare - failed.Drawn);
         Quorum = ConsensusCatalog.FindCommittee(chains[0].Protocol).Quorum(committees[0].Members.Length);
+        Thresholds = FaultThresholds.FindWeakest(
+        [
+            .. from committee in committees
+               let count = committee.Members.Length
+               let voters = committee.Members.Take(ConsensusCatalog.FindCommittee(committee.Protocol).Voters(count))
+               select FaultThresholds.Compute(committee.Protocol, count, voters.Intersect(failed.Named).Count()),
+        ]);
         Compromised = Math.Min(nodes, CompromisedSites.Count(settings));
 
         // A failed node uses up one of the f tolerated faults. A protocol for crashes falls to one attacker anyway.
@@ -64,6 +71,8 @@ internal sealed class ChainSafety
     public int Down { get; }
 
     public bool HasNamedFailures => Down > 0 && _failed.Named.Length > 0;
+
+    public FaultThresholds Thresholds { get; }
 
     public CaptureRisk Capture { get; }
 

@@ -59,6 +59,7 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
     /// <summary>Applies the flags of a plan, and expands the question unless the scenario has targets.</summary>
     public void Apply()
     {
+        PlanGrowth.YieldToOptions(question, layers);
         if (question.Has(Flag.Shards))
         {
             ListShards();
@@ -93,18 +94,13 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
 
     private void RequireQuestion()
     {
-        // Neither the risk of compromised sites nor the shards for a load depend on the devices.
-        var hasSubject = question.File is not null || HasDevices || HasDeadline
-            || Draft.IsSet(Shorthands.Compromised) || World.Transactions.Total > 0;
-        if (hasSubject)
+        // Neither the safety of some sites nor the shards for a load depend on the devices.
+        var hasSubject = question.File is not null || HasDevices || HasDeadline || Draft.IsSet(Flag.Sites.Key)
+            || IsAsked(Draft) || Draft.IsSet(Shorthands.Compromised) || World.Transactions.Total > 0;
+        if (!hasSubject)
         {
-            return;
+            throw new InputException($"plan needs a scenario file or a question, such as: twolayerchain {Example}");
         }
-
-        throw new InputException(IsAsked(Draft) || Draft.IsSet(Flag.Sites.Key)
-            ? "plan also needs the number of devices (--devices), or a deadline for which it finds the most devices "
-                + "that fit (--deadline 1min)"
-            : $"plan needs a scenario file or a question, such as: twolayerchain {Example}");
     }
 
     private void Expand()
@@ -134,7 +130,15 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
         _flags.RequireValidValues();
         PlanAssumptions.Apply(layers);
         var seeksSize = PlanAssumptions.SeeksCapacity(Draft) || PlanAssumptions.SeeksSites(Draft);
-        layers.Choose(Origin, ("learning.mode", "timing-only"), ("plan.runs", seeksSize ? "2000" : "800"));
+        var seeksBackhaul = PlanStudy.IsVaried(Draft, PlanFlags.BackhaulKey);
+        var runs = seeksSize || seeksBackhaul ? "2000" : "800";
+        layers.Choose(Origin, ("learning.mode", "timing-only"), ("plan.runs", runs));
+        if (PlanFlags.VariesBackhaul(question) && !question.Names(Flag.Shards.Key) && new PlanDesign(Draft).HasShards)
+        {
+            var axes = Plan.Vary.Add(ShardAxis.WriteDefault(Draft, sites));
+            layers.Set(ScenarioOverride.OfList(VaryKey, axes, Flag.Backhaul.Option));
+        }
+
         if (Plan.Vary.IsEmpty)
         {
             ChooseAxis(ShardAxis.WriteDefault(Draft, sites));

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Commands.Plan.Search;
+using TwoLayerChainSim.Engine.Numerics;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Commands.Plan.Questions;
@@ -9,8 +11,24 @@ namespace TwoLayerChainSim.Commands.Plan.Questions;
 /// </remarks>
 internal static class OutageRounds
 {
+    /// <summary>The fewest runs of an estimate, because only a few random outages hit a leader.</summary>
+    public const int MinRuns = 40;
+
+    /// <summary>Returns the runs on which a likely answer rests. With outages, they are whole rounds.</summary>
+    public static int CountLikelyRuns(ResolvedScenario scenario)
+    {
+        if (scenario.Settings.Plan.Outages == 0)
+        {
+            return PlanSearch.LikelyRuns;
+        }
+
+        // In a longer round, one site hardly matters.
+        var round = Math.Max(1, CountRuns(scenario));
+        return round > MinRuns ? MinRuns : round * Rounding.Up((double)MinRuns / round);
+    }
+
     /// <summary>Returns the runs of a round.</summary>
-    public static int CountRuns(ResolvedScenario scenario) =>
+    private static int CountRuns(ResolvedScenario scenario) =>
         scenario.Settings.World.MecNodes / scenario.Settings.Plan.Outages;
 
     /// <summary>Names the sites of the question's outage, which is the last fault. Other worlds stay.</summary>

@@ -32,6 +32,10 @@ internal static class PlanAssumptions
         IsChosenByPlan(scenario, "plan.devices") && scenario.Settings.World.DeviceFile is null
         && scenario.Settings.Plan.Deadline > SimDuration.Zero;
 
+    /// <summary>Returns whether a question has no devices, deadline or load, and so is about safety.</summary>
+    public static bool AsksForSafety(ResolvedScenario scenario) => IsChosenByPlan(scenario, "plan.devices")
+        && scenario.Settings.Plan.Deadline == SimDuration.Zero && scenario.Settings.World.Transactions.Total == 0;
+
     /// <summary>Returns whether the number of sites is open, so that the plan seeks the fewest.</summary>
     public static bool SeeksSites(ResolvedScenario scenario) =>
         scenario.Settings.Plan is { Sites: 0, Devices: > 0 } && IsChosenByPlan(scenario, "plan.vary")

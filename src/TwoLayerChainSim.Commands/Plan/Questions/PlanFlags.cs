@@ -6,18 +6,20 @@ namespace TwoLayerChainSim.Commands.Plan.Questions;
 /// <summary>The flags for which <c>plan</c> has keys of its own.</summary>
 internal static class PlanFlags
 {
+    public const string BackhaulKey = "backbone.rate";
+
     private const string VaryKey = "plan.vary";
 
     /// <summary>The search takes the first of equally priced candidates, so these rates need no price.</summary>
-    private const string LeastBackhaul = "['backbone.rate="
+    private const string LeastBackhaul = $"['{BackhaulKey}="
         + "1 Mbit/s,2 Mbit/s,5 Mbit/s,10 Mbit/s,20 Mbit/s,50 Mbit/s,100 Mbit/s,200 Mbit/s,500 Mbit/s,"
         + "1 Gbit/s,2 Gbit/s,5 Gbit/s,10 Gbit/s,20 Gbit/s,50 Gbit/s,100 Gbit/s']";
 
-    /// <summary>Moves a list of deadlines and the search for a backhaul to their keys.</summary>
+    /// <summary>Moves the lists of deadlines and sizes, and the search for a backhaul, to their keys.</summary>
     public static Question MoveToKeys(Question question)
     {
         var seeksBackhaul = SeeksLeastBackhaul(question);
-        question = question.SplitDeadlines();
+        question = PlanGrowth.MoveToKey(question.SplitDeadlines());
         if (!seeksBackhaul)
         {
             return question;
@@ -27,6 +29,10 @@ internal static class PlanFlags
             ? throw new InputException($"{Flag.Backhaul.Option} and --set {VaryKey} set the same key; keep one")
             : question.Without(Flag.Backhaul.Key).With(Flag.Backhaul.Set(LeastBackhaul) with { Key = VaryKey });
     }
+
+    /// <summary>Returns whether a question whose flags were moved asks for the least backhaul.</summary>
+    public static bool VariesBackhaul(Question question) =>
+        question.Keys.Any(key => key.Key == VaryKey && key.Option == Flag.Backhaul.Option);
 
     /// <exception cref="InputException">The flag's value is neither "least" nor a rate.</exception>
     private static bool SeeksLeastBackhaul(Question question)

@@ -9,7 +9,6 @@ using TwoLayerChainSim.Scenarios.Settings;
 using TwoLayerChainSim.Studies.Grids.Forecasts;
 using TwoLayerChainSim.Studies.Running;
 using TwoLayerChainSim.Studies.Storage;
-using TwoLayerChainSim.Studies.Tables;
 
 namespace TwoLayerChainSim.Commands.Plan.Questions;
 
@@ -25,26 +24,27 @@ internal sealed class PlanStudy
     private readonly PlanSettings _settings;
     private readonly ExclusionTest _exclusions;
 
-    private readonly ImmutableArray<(string Key, double Each)> _prices;
+    private readonly PlanPrices _prices;
 
     /// <summary>The listed numbers of shards that exceed the sites. They are candidates, but not points.</summary>
     private readonly int[] _excessShards;
 
-    /// <summary>The first runs of the candidates that the axes do not list.</summary>
-    private readonly List<PlannedRun> _addedPoints = [];
+    /// <summary>The deployment and the first run of each candidate, also of those that the axes do not list.</summary>
+    private readonly Dictionary<RunKey, (PlannedRun Point, RunFactory Factory, PlannedRun FirstRun)> _prepared = [];
 
     /// <param name="runner">The runner that prepares the candidates; null if the caller only checks them.</param>
+    /// <param name="step">The label of this size in a plan for growth; null for a single plan.</param>
     /// <exception cref="InputException">
     /// The plan has no axis or no target, a target or price is malformed, or a candidate cannot be built.
     /// </exception>
-    public PlanStudy(ResolvedScenario scenario, StudyRunner? runner = null)
+    public PlanStudy(ResolvedScenario scenario, StudyRunner? runner = null, string? step = null)
     {
-        Scenario = scenario;
+        (Scenario, Step) = (scenario, step);
         _settings = scenario.Settings.Plan;
         Axes = ParseAxes(scenario);
         SeeksSites = PlanAssumptions.SeeksSites(scenario);
         _excessShards = [.. ParseWrittenAxes(scenario).SelectMany(axis => ShardAxis.ListExcess(scenario, axis))];
-        _prices = [.. _settings.Prices.Select(ParsePrice)];
+        _prices = new PlanPrices(scenario);
         var captures = _settings.Targets.Select(PlanTarget.ParseCaptureLimit).OfType<double>().ToArray();
         AcceptedRisk = captures.Length > 0 ? captures.Min() : null;
         Targets =
@@ -60,14 +60,16 @@ internal sealed class PlanStudy
 
         // The sort is stable, so candidates with equal prices keep their order.
         Runner = runner ?? new StudyRunner();
-        var points = new Study(scenario, Axes, Replications: 1).PlanRuns().OrderBy(ComputePrice);
-        Prepared = Runner.Prepare(scenario, [.. points.Select(LongOperation.Lengthen)]);
-        Points = [.. Prepared.Runs];
+        var points = new Study(scenario, Axes, Replications: 1).PlanRuns().OrderBy(_prices.Compute);
+        (Points, Prepared) = Prepare(points);
     }
 
     public StudyRunner Runner { get; }
 
+    /// <summary>The first runs of the <see cref="Points"/>, with their <see cref="RunConditions"/>.</summary>
     public Preparation Prepared { get; }
+
+    public string? Step { get; }
 
     public ResolvedScenario Scenario { get; }
 
@@ -92,6 +94,10 @@ internal sealed class PlanStudy
     /// <inheritdoc cref="PlanAssumptions.SeeksSites"/>
     public bool SeeksSites { get; }
 
+    public bool SeeksBackhaul => Axes is [{ Key: PlanFlags.BackhaulKey }, ..];
+
+    public bool HasOutages => _settings.Outages > 0;
+
     public bool HasTotalLoad => World.Transactions.Total > 0;
 
     /// <summary>The estimated processor seconds that are spent on a row although the advice needs fewer runs.</summary>
@@ -104,7 +110,7 @@ internal sealed class PlanStudy
     /// <summary>The varied settings and their values.</summary>
     public ImmutableArray<Axis> Axes { get; }
 
-    /// <summary>The first run of each candidate, which holds its scenario; the cheapest first.</summary>
+    /// <summary>The deployment of each candidate with all sites up; the cheapest first.</summary>
     public ImmutableArray<PlannedRun> Points { get; }
 
     /// <summary>The targets that are evaluated on runs, that is, all except the capture probability.</summary>
@@ -173,7 +179,7 @@ internal sealed class PlanStudy
     /// <summary>Creates all candidates in their state before any run, the cheapest first.</summary>
     public ImmutableArray<PlanCandidate> Candidates()
     {
-        PlanCandidate[] possible = [.. Points.Select(point => CreateCandidate(point, Prepared))];
+        PlanCandidate[] possible = [.. Points.Select(CreateCandidate)];
         return [.. possible, .. _excessShards.Select(shards => ShardAxis.CreateExcessCandidate(possible[0], shards))];
     }
 
@@ -181,17 +187,19 @@ internal sealed class PlanStudy
     public PlanCandidate AddCandidate(string value)
     {
         var points = new Study(Scenario, [Axes.Single() with { Values = [value] }], Replications: 1).PlanRuns();
-        var prepared = Runner.Prepare(Scenario, [.. points.Select(LongOperation.Lengthen)]);
-        _addedPoints.Add(prepared.Runs[0]);
-        return CreateCandidate(prepared.Runs[0], prepared);
+        return CreateCandidate(Prepare(points).Points[0]);
     }
 
-    public PlannedRun GetPoint(PlanCandidate candidate) =>
-        Points.Concat(_addedPoints).First(point => point.Key == candidate.Key);
+    public PlannedRun GetPoint(PlanCandidate candidate) => _prepared[candidate.Key].Point;
+
+    public PlannedRun GetFirstRun(PlanCandidate candidate) => candidate.Size is { } size
+        ? PlanVariationRun(candidate with { Size = null }, size)
+        : _prepared[candidate.Key].FirstRun;
 
     /// <summary>Returns whether a survey times a candidate that is too unsafe to be its advice.</summary>
     public bool SurveysUnsafe(PlanCandidate candidate) =>
         (HasShardList ? candidate.IsUnsafe : candidate.Reason == PlanReason.TooRisky)
+        && !(candidate.Safety?.Outages < _settings.Outages)
         && !candidate.IsOverloaded && !(HasTotalLoad && candidate.Safety?.IsStoppedByFaults == true);
 
     public ResolvedScenario ScenarioOf(PlanCandidate candidate)
@@ -203,7 +211,7 @@ internal sealed class PlanStudy
     /// <summary>Builds the world of a candidate's first run with its chains, without executing the run.</summary>
     public SimulatedWorld CreateWorld(PlanCandidate candidate)
     {
-        var run = PlanVariationRun(candidate, PlanVariation.Unchanged);
+        var run = PlanVariationRun(candidate, PlanVariation.AllSitesUp);
         return Runner.Prepare(Scenario, [run]).Factories[run.Scenario].Create(replication: 0).World;
     }
 
@@ -252,7 +260,8 @@ internal sealed class PlanStudy
         SweptValue[] swept = [.. original.Swept, new(PlanVariation.Column, variation.Identify(candidate))];
         var changed = ScenarioOf(candidate).Changed(variation.Changes);
         var key = new RunKey(original.Scenario, changed.Settings.Scheme, swept, replication: 0, original.Seed);
-        return new PlannedRun(key, changed, WorkEstimate.EstimateRun(changed));
+        var run = new PlannedRun(key, changed, WorkEstimate.EstimateRun(changed));
+        return new RunConditions(Step, HasTargets).Apply(run, variation.OmitsOutage);
     }
 
     /// <summary>Lists the scenario of each candidate on demand, without preparing its runs.</summary>
@@ -283,11 +292,26 @@ internal sealed class PlanStudy
     private static ImmutableArray<Axis> ParseWrittenAxes(ResolvedScenario scenario) =>
         [.. scenario.Settings.Plan.Vary.Select(axis => Axis.Parse(axis, scenario["plan.vary"].Origin, "plan.vary"))];
 
-    private PlanCandidate CreateCandidate(PlannedRun point, Preparation prepared)
+    private (ImmutableArray<PlannedRun> Points, Preparation FirstRuns) Prepare(IEnumerable<PlannedRun> points)
+    {
+        var intact = Runner.Prepare(Scenario, [.. points.Select(LongOperation.Lengthen)]);
+        var conditions = new RunConditions(Step, HasTargets);
+        var firstRuns = HasOutages || Step is not null
+            ? Runner.Prepare(Scenario, [.. intact.Runs.Select(run => conditions.Apply(run))])
+            : intact;
+        foreach (var (point, firstRun) in intact.Runs.Zip(firstRuns.Runs))
+        {
+            _prepared[point.Key] = (point, intact.Factories[point.Scenario], firstRun);
+        }
+
+        return ([.. intact.Runs], firstRuns);
+    }
+
+    private PlanCandidate CreateCandidate(PlannedRun point)
     {
         var world = point.Scenario.Settings.World;
         var asked = Targets.Select(target => target.EpisodesPerSecond(world.Load.Tasks)).DefaultIfEmpty().Max();
-        var candidate = new PlanCandidate(point.Key, ComputePrice(point), asked)
+        var candidate = new PlanCandidate(point.Key, _prices.Compute(point), asked)
         {
             Verdict = PlanVerdict.Open,
             Work = EstimateWork(point),
@@ -295,12 +319,13 @@ internal sealed class PlanStudy
             Sites = world.MecNodes,
             DevicesPerSite = world.DeviceCount / world.MecNodes,
             IsOfSiteSearch = SeeksSites,
+            HasRandomOutage = HasOutages && HasTargets,
             Choices = [.. Axes.SelectMany(axis => axis.Keys).Select(key => Flag.Find(key)?.Key ?? key)
                 .Select(key => (key, point.Scenario[key].Value.Yaml))],
             LimitSeconds = Targets.Select(target => target.LimitSeconds).Append(double.PositiveInfinity).Min(),
             SoleDesign = FindSoleDesign(point),
         };
-        return new CandidateScreen(this).Judge(candidate, prepared.Factories[point.Scenario]);
+        return new CandidateScreen(this).Judge(candidate, _prepared[point.Key].Factory);
     }
 
     private string? FindSoleDesign(PlannedRun point) =>
@@ -308,30 +333,6 @@ internal sealed class PlanStudy
         && new PlanDesign(point.Scenario) is { HasShards: false } design
             ? design.Name
             : null;
-
-    private double ComputePrice(PlannedRun point) =>
-        _prices.Sum(price => price.Each * point.Scenario[price.Key].Value.Number);
-
-    /// <summary>Parses <c>key=price</c>, where the key has a numeric value and the price is not negative.</summary>
-    private (string Key, double Each) ParsePrice(string text)
-    {
-        string[] parts = [.. text.Split('=').Select(part => part.Trim())];
-        if (parts is [var writtenKey, var priceText])
-        {
-            var key = ScenarioKeys.GetCurrentName(writtenKey);
-            var index = ScenarioKeys.IndexOf(key);
-            var isNumericKey =
-                index >= 0 && ScenarioKeys.All[index].Kind is KeyKind.Quantity or KeyKind.Number or KeyKind.Whole;
-            var isWellFormed = isNumericKey && NumberText.FindProblem(priceText) is null;
-            if (isWellFormed && CsvNumbers.TryParse(priceText) is { } price && price >= 0)
-            {
-                return (key, price);
-            }
-        }
-
-        throw CreateError(
-            "plan.prices", $"found '{text}'", "key=price, such as network.mec-nodes=1, with a key that has a number");
-    }
 
     /// <summary>Makes a target on delay hold for each unequal task that has no such target of its own.</summary>
     private ImmutableArray<PlanTarget> AssignToTasks(PlanTarget[] targets)

@@ -12,6 +12,9 @@ internal enum DeadlineOutcome
     LikelyMet,
 
     MetSoFar,
+
+    /// <summary>The best candidate meets the deadline on average, but a long test could not confirm that.</summary>
+    TooClose,
     MissedSoFar,
 
     /// <summary>A quick plan found most episodes of its fastest candidate late.</summary>
@@ -20,7 +23,7 @@ internal enum DeadlineOutcome
     Missed,
 }
 
-/// <summary>The judgement of a <see cref="DeadlineResult"/> with all sites up.</summary>
+/// <summary>The judgement of a <see cref="DeadlineResult"/>.</summary>
 internal static class DeadlineDecision
 {
     /// <summary>The share of the deadline that must be left over for a likely answer.</summary>
@@ -39,7 +42,13 @@ internal static class DeadlineDecision
 
         if (result.State.Best is { } best)
         {
-            return IsClearlyInTime(best, study.Deadline) ? DeadlineOutcome.LikelyMet : DeadlineOutcome.MetSoFar;
+            if (IsClearlyInTime(study, best))
+            {
+                return DeadlineOutcome.LikelyMet;
+            }
+
+            var isClose = best.IsCloseCall && !result.State.IsInterrupted;
+            return isClose ? DeadlineOutcome.TooClose : DeadlineOutcome.MetSoFar;
         }
 
         if (result.State.Open.Length == 0)
@@ -53,9 +62,18 @@ internal static class DeadlineDecision
         return study.IsQuick && isMostlyLate ? DeadlineOutcome.LikelyMissed : DeadlineOutcome.MissedSoFar;
     }
 
+    /// <summary>Returns the candidate that a plan advises; null if none meets the targets, or only may.</summary>
+    public static PlanCandidate? FindAdvice(PlanStudy study, PlanResult result) =>
+        result is DeadlineResult { Chosen: not null } deadline && Judge(study, deadline) == DeadlineOutcome.TooClose
+            ? null
+            : result.State.Best;
+
     /// <summary>Requires time to spare, and at most half of the late episodes that the deadline allows.</summary>
-    private static bool IsClearlyInTime(PlanCandidate candidate, PlanTarget deadline) =>
-        candidate.Samples.Count >= PlanSearch.LikelyRuns
-        && deadline.Measure(candidate.Samples) <= (1 - ClearShare) * deadline.LimitSeconds
-        && candidate.Samples.Average(deadline.Score) >= (1 + deadline.Least) / 2;
+    private static bool IsClearlyInTime(PlanStudy study, PlanCandidate candidate)
+    {
+        var deadline = study.Deadline;
+        return candidate.Samples.Count >= deadline.Least * OutageRounds.CountLikelyRuns(study.ScenarioOf(candidate))
+            && deadline.Measure(candidate.Samples) <= (1 - ClearShare) * deadline.LimitSeconds
+            && candidate.Samples.Average(deadline.Score) >= (1 + deadline.Least) / 2;
+    }
 }

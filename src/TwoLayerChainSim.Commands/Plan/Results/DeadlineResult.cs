@@ -12,9 +12,6 @@ internal sealed record DeadlineResult(PlanState State, SurveyDecision? Shards) :
 
     public override PlanCandidate? Chosen => Analysed ?? State.Best;
 
-    /// <summary>The effect of failed sites on the best candidate; null if it was not simulated.</summary>
-    public OutageEffect? Outage { get; init; }
-
     public ImmutableArray<AssumptionEffect> Assumptions { get; init; } = [];
 
     /// <summary>The ways to meet a missed deadline, or the room to grow within a deadline that is met.</summary>

@@ -10,11 +10,8 @@ internal abstract record PlanResult(PlanState State)
     /// <summary>The candidate that the findings are about; null if there is none.</summary>
     public virtual PlanCandidate? Chosen => State.Best;
 
-    /// <summary><see cref="Chosen"/> in the state that decides its deadline; null if none was analysed.</summary>
-    public PlanCandidate? Judged { get; init; }
-
     /// <summary>The candidate whose bottleneck is sought; null for the fastest.</summary>
-    public virtual PlanCandidate? Limited => Judged ?? Chosen;
+    public virtual PlanCandidate? Limited => Chosen;
 
     /// <summary>Null if no candidate has a run that worked.</summary>
     public Bottleneck? Bottleneck { get; init; }

@@ -12,7 +12,7 @@ internal sealed record Capacity(PlanCandidate Candidate, LeverResult Result)
     /// <summary>The runs with several numbers of devices, the fewest first; empty after a missed deadline.</summary>
     public ImmutableArray<(int Devices, ImmutableArray<PlanSample> Samples)> Curve { get; init; } = [];
 
-    /// <summary>The candidate with twice the devices and the outage, to show their limit; null if not run.</summary>
+    /// <summary>The candidate with twice the devices, to show their limit; null if not run.</summary>
     public PlanCandidate? Doubled { get; init; }
 
     /// <summary>True if a <see cref="DeadlineMargin"/> confirmed the number.</summary>
@@ -22,7 +22,7 @@ internal sealed record Capacity(PlanCandidate Candidate, LeverResult Result)
     public bool IsAtLimit => Result.StepIndex == 0;
 }
 
-/// <summary>The search for a <see cref="Capacity"/>. It judges runs with the outage of the question.</summary>
+/// <summary>The search for a <see cref="Capacity"/>.</summary>
 /// <param name="maxPerCell">The most devices per site and task that are tried; null for the general limit.</param>
 internal sealed class CapacitySearch(PlanStudy study, VariationRuns runs, int? maxPerCell = null)
 {
@@ -35,10 +35,8 @@ internal sealed class CapacitySearch(PlanStudy study, VariationRuns runs, int? m
     private readonly PlanLever _lever =
         new LeverCatalog(study.Scenario).CreateDevices(maxPerCell ?? CountMostPerCell(study.Scenario), above: 0);
 
-    private bool HasOutages => study.Scenario.Settings.Plan.Outages > 0;
-
     /// <summary>The runs of a size. Only a few outages hit a leader, and those decide the 95th percentile.</summary>
-    private int FirstRuns => HasOutages ? PlanSensitivity.OutageRuns : LeverSearch.ScreeningRuns;
+    private int FirstRuns => study.HasOutages ? OutageRounds.MinRuns : LeverSearch.ScreeningRuns;
 
     private int Last => _lever.Steps.Length - 1;
 
@@ -120,12 +118,10 @@ internal sealed class CapacitySearch(PlanStudy study, VariationRuns runs, int? m
             where !samples.IsEmpty
             select (GetWorld(size).DeviceCount, samples);
         capacity = capacity with { Curve = [.. curve] };
-        return !capacity.IsAtLimit && Resize(candidate, doubled) is { } intact
-            ? capacity with { Doubled = SitesDown.Apply(intact, study.Scenario, Collect(candidate, doubled)) }
-            : capacity;
+        return capacity.IsAtLimit ? capacity : capacity with { Doubled = Resize(candidate, doubled) };
     }
 
-    /// <summary>Returns a candidate with other devices and all sites up; null if it gets no run.</summary>
+    /// <summary>Returns a candidate with other devices; null if it gets no run.</summary>
     private PlanCandidate? Resize(PlanCandidate candidate, PlanVariation size)
     {
         var samples = runs.Collect(candidate, size, LeverSearch.ScreeningRuns);
@@ -139,7 +135,7 @@ internal sealed class CapacitySearch(PlanStudy study, VariationRuns runs, int? m
 
     /// <summary>Returns all runs with a number of devices, after making the first few.</summary>
     private ImmutableArray<PlanSample> Collect(PlanCandidate candidate, PlanVariation size) =>
-        runs.Collect(candidate, size.AddOutage(study.ScenarioOf(candidate)), FirstRuns);
+        runs.Collect(candidate, size, FirstRuns);
 
     /// <summary>Skips numbers that are late because too few devices share a fixed amount of data.</summary>
     private int FindStart(PlanCandidate candidate)
@@ -166,14 +162,14 @@ internal sealed class CapacitySearch(PlanStudy study, VariationRuns runs, int? m
 
     private LeverSearch CreateSearch(PlanCandidate candidate, PlanVariation baseline) => new(
         study.Targets, Collect(candidate, baseline),
-        (size, first) => runs.Enumerate(candidate, size.AddOutage(study.ScenarioOf(candidate)), first))
+        (size, first) => runs.Enumerate(candidate, size, first))
     {
-        HasManyOutages = HasOutages,
+        HasManyOutages = study.HasOutages,
     };
 
     /// <summary>Returns the share of the deadline that one run takes; infinite if it is missing or stopped.</summary>
     private double MeasureShare(PlanCandidate candidate, int step) =>
-        runs.Collect(candidate, _lever.Steps[step].AddOutage(study.ScenarioOf(candidate)), count: 1)
+        runs.Collect(candidate, _lever.Steps[step], count: 1)
             is [var run, ..] && !run.HasStopped && !run.IsOverloaded
             ? PlanTarget.ComputeShareOfLimit(study.Targets, run)
             : double.PositiveInfinity;

@@ -47,9 +47,7 @@ internal static class LoadScreen
         candidate.Load is null ? candidate : Screen(study, CreateRuns(study, [candidate]), candidate);
 
     /// <summary>Returns whether the capacity is measured during the question's outages.</summary>
-    /// <remarks>With targets, the plan reports the outages after its search instead.</remarks>
-    public static bool IncludesOutages(PlanStudy study) =>
-        study is { HasTotalLoad: true, HasTargets: false, Scenario.Settings.Plan.Outages: > 0 };
+    public static bool IncludesOutages(PlanStudy study) => study is { HasTotalLoad: true, HasOutages: true };
 
     private static VariationRuns CreateRuns(PlanStudy study, ImmutableArray<PlanCandidate> candidates)
     {

@@ -87,8 +87,18 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
     /// <summary>The change to another number of devices than the question has; null for none.</summary>
     public PlanVariation? Size { get; init; }
 
-    /// <summary>The outage that the <see cref="Samples"/> have; null if all sites are up.</summary>
-    public SitesDown? SitesDown { get; init; }
+    /// <summary>True if the sites that are down differ between the <see cref="Samples"/>.</summary>
+    public bool HasRandomOutage { get; init; }
+
+    /// <summary>A few runs without the question's outage. Only the candidate that an answer is about has any.</summary>
+    public ImmutableArray<PlanSample> AllSitesUp { get; init; } = [];
+
+    /// <summary>The runs that describe the deployment itself, such as the loads of its links.</summary>
+    public IReadOnlyCollection<PlanSample> UsualRuns => AllSitesUp.IsEmpty ? Samples : AllSitesUp;
+
+    /// <summary>True if a long test has neither confirmed nor refuted the candidate.</summary>
+    public bool IsCloseCall =>
+        Verdict == PlanVerdict.Open && !HasFailed && Trial is { Runs: >= PlanSearch.MinRunsOfCloseCall };
 
     /// <summary>Whether the runs so far meet every target on average.</summary>
     public bool LooksGood { get; init; }
@@ -155,7 +165,7 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
     /// <remarks>The delay depends much on which sites are down, so such runs are spread from fast to slow.</remarks>
     public PlanSample[] ChooseRuns(int count)
     {
-        if (SitesDown is null || Samples.Count <= count)
+        if (!HasRandomOutage || Samples.Count <= count)
         {
             return [.. Samples.Take(count)];
         }

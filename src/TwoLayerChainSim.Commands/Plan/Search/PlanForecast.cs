@@ -41,8 +41,11 @@ internal sealed class PlanForecast(
     /// <summary>Tells the candidates that a <see cref="DeadlineMargin"/> may confirm.</summary>
     public Predicate<int> MayUseMargin { get; init; } = _ => false;
 
-    /// <summary>True in a search for sites, whose runs are about those of a search that skips no step.</summary>
+    /// <summary>True in a search for sites or a backhaul, which skips no step.</summary>
     public bool ScansInOrder { get; init; }
+
+    /// <inheritdoc cref="PlanSearch.CountLikelyRuns"/>
+    public Func<int, int> CountLikelyRuns { get; init; } = _ => PlanSearch.LikelyRuns;
 
     public void Add(int candidate, PlanSample run)
     {
@@ -82,6 +85,7 @@ internal sealed class PlanForecast(
         var search = new PlanSearch(Searched, [.. targets.Select(target => target.Demand)], Replay, budget)
         {
             ScansInOrder = ScansInOrder,
+            CountLikelyRuns = CountLikelyRuns,
             HasWideMargin = k => MayUseMargin(k) && _latest[k] is { } run
                 && DeadlineMargin.IsWide(targets, Enumerable.Repeat(run, DeadlineMargin.Runs)),
         };

@@ -25,6 +25,9 @@ internal enum PlanReason
     RiskUnknown,
     StoppedByOutages,
 
+    /// <summary>The outages may hit the site of a server that has no standby.</summary>
+    LostServer,
+
     /// <summary>The candidate has more shards than sites, and so no scenario.</summary>
     TooFewSites,
 

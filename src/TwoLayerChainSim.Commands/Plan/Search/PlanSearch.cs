@@ -34,8 +34,11 @@ internal sealed class PlanSearch(
     /// <summary>The most runs of one step, and so the first replication of a trial.</summary>
     public const int Batch = 20;
 
-    /// <summary>The number of runs that a trial must have before the search may skip it as too close to call.</summary>
-    private const int RunsBeforeSkipping = 200;
+    /// <summary>The fewest runs of a trial that is too close to call.</summary>
+    public const int MinRunsOfCloseCall = 3 * Batch;
+
+    /// <summary>The runs after which the search may skip a close call. A small budget must outlast several.</summary>
+    private readonly int _runsBeforeSkipping = Math.Clamp(budget / 10, MinRunsOfCloseCall, 200);
 
     /// <summary>For each candidate and demand, the sum of score minus required mean over all runs.</summary>
     private readonly double[][] _surplus = [.. Enumerable.Range(0, count).Select(_ => new double[demands.Length])];
@@ -43,6 +46,9 @@ internal sealed class PlanSearch(
 
     /// <summary>Tells a candidate that passes a <see cref="DeadlineMargin"/>, and so needs no further runs.</summary>
     public Predicate<int> HasWideMargin { get; init; } = _ => false;
+
+    /// <summary>Returns the runs on which a likely answer with a candidate rests.</summary>
+    public Func<int, int> CountLikelyRuns { get; init; } = _ => LikelyRuns;
 
     /// <summary>True if good and bad candidates alternate, so that the guess must not skip any.</summary>
     public bool ScansInOrder { get; init; }
@@ -89,6 +95,9 @@ internal sealed class PlanSearch(
             // HasFailed marks a trial that can get no more runs, not a rejection.
             var isSeekingOver = Best is not null || contender == count;
             int[] open = [.. ListUndecidedBelow(Best ?? contender).Where(k => !_trials[k].HasFailed)];
+
+            // Close calls wait until some candidate is confirmed, because they could take all runs.
+            open = [.. open.Where(k => isSeekingOver || _trials[k].Runs < _runsBeforeSkipping)];
             if (open.Length == 0 && isSeekingOver)
             {
                 return;
@@ -106,7 +115,7 @@ internal sealed class PlanSearch(
     /// <see cref="Best"/> stays null.
     /// </summary>
     public int? FindLikely() =>
-        Enumerable.Range(0, count).Where(k => IsGoodOnAverage(k, LikelyRuns)).Select(k => (int?)k).FirstOrDefault();
+        Enumerable.Range(0, count).Where(k => IsGoodOnAverage(k, CountLikelyRuns(k))).Cast<int?>().FirstOrDefault();
 
     private IEnumerable<int> ListUndecidedBelow(int end) =>
         Enumerable.Range(0, end).Where(k => _trials[k].Meets is null);
@@ -201,7 +210,7 @@ internal sealed class PlanSearch(
         }
 
         // A trial is too close to call if it would need, in total, over half of the remaining budget.
-        var isTooClose = trial.Meets is null && trial.Runs >= RunsBeforeSkipping
+        var isTooClose = trial.Meets is null && trial.Runs >= _runsBeforeSkipping
             && trial.RunsToGo() + trial.Runs > (budget - Spent) / 2.0;
         if (!isTooClose)
         {

@@ -14,6 +14,10 @@ internal sealed record PlanState(ImmutableArray<PlanCandidate> Candidates, int R
     public PlanCandidate? Best =>
         Answer ?? Open.FirstOrDefault(candidate => candidate.LooksGood && !candidate.HasFailed);
 
+    /// <summary>The candidates that cost less than a confirmed answer, and are too close to call.</summary>
+    public PlanCandidate[] CloseCalls =>
+        Answer is null || IsInterrupted ? [] : [.. Candidates.Where(candidate => candidate.IsCloseCall)];
+
     /// <summary>True if some candidate was left out because of its risk of capture.</summary>
     public bool HasRiskyCandidate => Candidates.Any(candidate => candidate.Reason == PlanReason.TooRisky);
 

@@ -18,6 +18,9 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
     /// <summary>The runs after which a pair that has not passed is too close to call.</summary>
     private const int MaxRuns = 300;
 
+    /// <summary>The same once close calls have taken most of the budget. It allows for about one late run.</summary>
+    private const int MaxRunsWhenShort = 160;
+
     /// <summary>The share of the deadline from which a lower bound rules a pair out, despite noise.</summary>
     private const double LateShare = 1.05;
 
@@ -35,10 +38,10 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
     private readonly Dictionary<SitePair, PlanSample> _lateRuns = [];
 
     private readonly bool _hasSteadyChains =
-        !study.HasTotalLoad && !PlanAssumptions.HasUntypicalStart(study.Scenario);
+        !study.HasTotalLoad && !study.HasOutages && !PlanAssumptions.HasUntypicalStart(study.Scenario);
 
     /// <summary>The runs of the first look. Two late ones refuse a pair.</summary>
-    private int FirstRuns => study.IsQuick ? 1 : 2;
+    private int FirstRuns => study.IsQuick && !study.HasOutages ? 1 : 2;
 
     private bool HasRuns => budget.IsOpen && budget.Left > reserved;
 
@@ -113,7 +116,8 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
 
                 var row = step ?? Add(pair);
                 row = Store(row.Verdict == PlanVerdict.Open ? Test(row, first: 0, FirstRuns) : row);
-                if (row is { Verdict: PlanVerdict.Open, Samples.Count: > 0 } && (row.LooksGood || !study.IsQuick))
+                var mayPass = row.LooksGood || !study.IsQuick || row.HasRandomOutage;
+                if (row is { Verdict: PlanVerdict.Open, Samples.Count: > 0 } && mayPass)
                 {
                     contenders.Add(row);
                 }
@@ -153,8 +157,10 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
     }
 
     /// <summary>Returns a pair with equal sites that was tested without success, although it is faster.</summary>
+    /// <remarks>An outage hits a leader more often among more shards, so their miss says nothing about fewer.</remarks>
     private PlanCandidate? FindFasterMiss(PlanCandidate contender) => _rows.Values.FirstOrDefault(
         row => row.Sites == contender.Sites && row.Samples.Count > FirstRuns && study.Targets.Length == 1
+            && (!study.HasOutages || row.Shards < contender.Shards)
             && row.Verdict is PlanVerdict.Refused or PlanVerdict.Open && !row.Samples.Any(run => run.HasFailed)
             && row.Samples.Any(run => study.Deadline.Score(run) < 1) && MeasureShare(row) <= MeasureShare(contender));
 
@@ -178,7 +184,7 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
 
         if (study.IsQuick)
         {
-            return Test(row, first: 0, PlanSearch.LikelyRuns);
+            return Test(row, first: 0, OutageRounds.CountLikelyRuns(study.ScenarioOf(row)));
         }
 
         var hasWideMargin = DeadlineMargin.AppliesTo(study, row)
@@ -192,7 +198,7 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
         }
 
         // The test has its own replications, because the first ones chose the pair.
-        row = Test(row, first: PlanSearch.Batch, MaxRuns);
+        row = Test(row, first: PlanSearch.Batch, Math.Clamp((budget.Left - reserved) / 5, MaxRunsWhenShort, MaxRuns));
         return row is { Verdict: PlanVerdict.Open, HasFailed: false } && HasRuns
             ? Refuse(row, PlanReason.TooClose)
             : row;
@@ -207,11 +213,7 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
         {
             samples.Add(run);
             trial.Add(Score(run));
-            var isBehind = trial.Bets.Any(bet => !bet.LooksMet);
-            var isHopeless = study.IsQuick
-                ? isBehind
-                : trial.Runs >= PlanSearch.Batch && (isBehind || trial.Runs + trial.RunsToGo() > MaxRuns);
-            if (trial.Meets is not null || isHopeless)
+            if (trial.Meets is not null || IsHopeless(trial, count))
             {
                 break;
             }
@@ -229,11 +231,24 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
         };
     }
 
+    private bool IsHopeless(Trial trial, int count)
+    {
+        if (study.IsQuick)
+        {
+            // Not even perfect scores in the remaining runs would reach the required mean.
+            return trial.Runs >= FirstRuns
+                && trial.Bets.Any(bet => trial.Runs * (1 - bet.Mean) > count * (1 - bet.RequiredMean));
+        }
+
+        var isBehind = trial.Bets.Any(bet => !bet.LooksMet);
+        return trial.Runs >= PlanSearch.Batch && (isBehind || trial.Runs + trial.RunsToGo() > count);
+    }
+
     private (PlanRuns Runs, int Position) OpenRuns(PlanCandidate row)
     {
         if (!_runs.TryGetValue(row.Key, out var opened))
         {
-            var runs = new PlanRuns([study.GetPoint(row)], study.Runner, study.Measure, budget);
+            var runs = new PlanRuns([study.GetFirstRun(row)], study.Runner, study.Measure, budget);
             runs.Sampled += (_, _) => onRun();
             _runs[row.Key] = opened = (runs, 0);
         }
