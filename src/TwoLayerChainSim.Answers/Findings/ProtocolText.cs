@@ -61,6 +61,10 @@ internal static class ProtocolText
         [
             .. from point in points
                where !point.Status.HasFailed() && point.Faults.Any(fault => fault.IsOutage && !fault.Ends)
+
+               // The test of a plan's deadline takes each site down in turn, and so also the leader.
+               let plan = point.Run.Scenario.Settings.Plan
+               where plan.Outages == 0 || !point.Faults.All(fault => fault.Select.Count == plan.Outages)
                where point.Counts.Length > 0 && point.Counts.All(run => run.EpisodesForAllTurns is not null)
                select point,
         ];

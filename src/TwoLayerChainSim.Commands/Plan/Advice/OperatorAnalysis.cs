@@ -148,8 +148,12 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
         PlanCandidate[] rivals = study.SeeksSites || study.SeeksBackhaul
             ? [.. result.State.Candidates.Where(row => row.Verdict != PlanVerdict.LeftOut)]
             : ran;
+        var advisor = CreateAdvisor(result.Analysed!);
+
+        // With sites down, the assumptions after a miss could take the runs that the remedies need.
+        var advice = chosen.HasRandomOutage && result.State.Best is null ? Advise(chosen, advisor) : null;
         var assumptions = CreateSensitivity(chosen, isRough: chosen.Trial?.RestsOnMargin == true).Assumptions(rivals);
-        var advice = Advise(chosen, CreateAdvisor(result.Analysed!));
+        advice ??= Advise(chosen, advisor);
         return result with { Assumptions = assumptions, Advice = advice, FewerDevices = fewer.Confirm(estimate) };
     }
 

@@ -118,7 +118,18 @@ internal sealed class PlanSensitivity(
 
         var changedSeconds = pairs.Sum(pair => deadline.Measure([pair.Changed]));
         var unchangedSeconds = pairs.Sum(pair => deadline.Measure([pair.Baseline]));
-        return deadline.Measure(chosen.Samples) * changedSeconds / unchangedSeconds;
+        var seconds = deadline.Measure(chosen.Samples) * changedSeconds / unchangedSeconds;
+
+        // A few pairs rarely have a leader down, whose timeout no better assumption removes.
+        var endsMiss = seconds <= deadline.LimitSeconds && deadline.Measure(chosen.Samples) > deadline.LimitSeconds;
+        return endsMiss && chosen.HasRandomOutage ? MeasureRounds(candidate, variation) : seconds;
+    }
+
+    private double MeasureRounds(PlanCandidate candidate, PlanVariation variation)
+    {
+        var count = OutageRounds.CountLikelyRuns(scenario);
+        PlanSample[] samples = [.. runs.Enumerate(candidate, variation).Take(count)];
+        return samples.Length == count ? deadline.Measure(samples) : double.NaN;
     }
 
     /// <summary>Pairs each changed run with a reference's run of the same replication.</summary>

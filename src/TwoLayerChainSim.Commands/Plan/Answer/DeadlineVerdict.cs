@@ -30,7 +30,8 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
             }
 
             var brief = DescribeOutcome(_design.Name, isBrief: true);
-            return ChooseFitting($"{full} {ways}", $"{brief} {ways}", $"{ShortestOutcome} {ways}");
+            string[] outcomes = [full, brief, OutagePrefix + ShortestOutcome, ShortestOutcome];
+            return ChooseFitting([.. outcomes.Select(outcome => $"{Phrases.Capitalise(outcome)} {ways}")]);
         }
     }
 
@@ -39,11 +40,13 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
         .GroupBy(row => row.Choices[0].Value).TakeWhile(rate => rate.Key != chosen.Choices[0].Value).LastOrDefault()
         ?.MinBy(row => row.Samples.Count > 0 ? study.Deadline.Measure(row.Samples) : double.PositiveInfinity);
 
+    private string OutagePrefix => NameOutage(study) is { } outage ? $"with {outage}, " : string.Empty;
+
     private string ShortestOutcome => Outcome switch
     {
-        DeadlineOutcome.Missed => "The deadline is missed.",
-        DeadlineOutcome.LikelyMissed or DeadlineOutcome.MissedSoFar => "The deadline seems missed.",
-        _ => "The deadline is not confirmed.",
+        DeadlineOutcome.Missed => "the deadline is missed.",
+        DeadlineOutcome.LikelyMissed or DeadlineOutcome.MissedSoFar => "the deadline seems missed.",
+        _ => "the deadline is not confirmed.",
     };
 
     /// <summary>If the plan varies the scheme, the names of the candidates include the design.</summary>
@@ -106,15 +109,17 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
         var deadline = NameDeadline(study);
         var targets = (HasOtherTargets ? $"{deadline} and the other targets" : deadline) + NameDespiteOutage(study);
         var success = $"{Phrases.Capitalise(option)} meets {targets}";
-        var outage = NameOutage(study) is { } words ? $"with {words}, " : string.Empty;
-        var miss = Phrases.Capitalise(outage + (isBrief ? $"{option} misses {deadline}" : DescribeMiss(deadline)));
+        var miss = isBrief ? $"{option} misses {deadline}" : DescribeMiss(deadline);
+        miss = Phrases.Capitalise(OutagePrefix + miss);
         return Outcome switch
         {
             DeadlineOutcome.Met when chosen.SoleDesign is not null => $"{success}.",
             DeadlineOutcome.Met => $"Use {option}: {DescribeRank()} {targets}.",
             DeadlineOutcome.LikelyMet => $"{success}{Likely}.",
+            DeadlineOutcome.MetSoFar when study.HasOutages => $"{success} (not confirmed).",
             DeadlineOutcome.MetSoFar => $"{success}{SoFar}.",
-            DeadlineOutcome.TooClose => Phrases.Capitalise($"{outage}{option} is too close to {deadline} to tell."),
+            DeadlineOutcome.TooClose =>
+                Phrases.Capitalise($"{OutagePrefix}{option} is too close to {deadline} to tell."),
             _ when _state.Candidates.Any(row => row.HasOpenDoubt) =>
                 $"{miss} in the worse case of the attackers' exclusion (not confirmed).",
             DeadlineOutcome.MissedSoFar => $"{miss}{SoFar}.",

@@ -24,6 +24,8 @@ internal sealed class GrowthAnswer(GrowthRow[] rows)
         let verdict = PlanAnswer.Create(row.Study, row.Result).Verdict
         select verdict with { Claim = $"{verdict.Claim} with {row.Step.Words}" };
 
+    private double Limit => _first.HasTargets ? _first.Targets[0].LimitSeconds : double.PositiveInfinity;
+
     private string Title => AddOutage(_first, "Advice by size");
 
     private ResultTable Exact => ResultTable.Of(
@@ -48,6 +50,9 @@ internal sealed class GrowthAnswer(GrowthRow[] rows)
         {
             var heading = _first.IsOperatorQuestion ? Percentile : _first.Targets[0].Name;
             var unit = _first.HasTargets ? _first.Targets[0].Unit : "s";
+            var format = unit == "s"
+                ? CreateTimeFormat(rows.Select(row => row.Measured).OfType<double>().DefaultIfEmpty(1), Limit)
+                : value => $"{Number(value)} {unit}".TrimEnd();
             Column<GrowthRow>[] sizes =
             [
                 .. rows[0].Step.Sizes.Select((size, index) => new Column<GrowthRow>(
@@ -59,7 +64,7 @@ internal sealed class GrowthAnswer(GrowthRow[] rows)
                     .. sizes,
                     new("Advice", row => NameAdvice(row) ?? $"none: {DescribeStatus(row)}"),
                     new(_first.HasTargets ? heading : "Episode",
-                        row => row.Measured is { } value ? $"{Number(value)} {unit}".TrimEnd() : null),
+                        row => row.Measured is { } value ? format(value) : null),
                 ],
                 rows);
             var note = rows.Any(row => row.Advice is not null) ? "Each advice has a file recommended-*.yaml." : "";
@@ -82,7 +87,7 @@ internal sealed class GrowthAnswer(GrowthRow[] rows)
         var answer = new StudyAnswer(DescribeVerdict(), Rounded)
         {
             Explanation = [.. answers.Select(one => $"With {one.Size}: {one.Answer.Verdict}")],
-            Findings = [.. caveats],
+            Findings = [.. caveats, .. DescribeCommonSetup()],
             NamesFailures = true,
             FollowUps =
             [
@@ -116,6 +121,15 @@ internal sealed class GrowthAnswer(GrowthRow[] rows)
             _ when state.Candidates.All(one => one.IsUnsafe || one.IsOverloaded) => TransactionText.Overloaded,
             _ => row.Study.IsOperatorQuestion && row.Study.HasTargets ? "late" : "fails",
         };
+    }
+
+    /// <summary>Keeps the sentences on the design and the risk that hold for all sizes.</summary>
+    private IEnumerable<StudyFinding> DescribeCommonSetup()
+    {
+        var common = rows.Select(row => Phrases.SplitSentences(new PlanSetup(row.Study, row.Result).Describe().Brief))
+            .Aggregate((first, second) => [.. first.Intersect(second)]);
+        var text = string.Join(' ', common);
+        return text.Length == 0 ? [] : [new StudyFinding("run-count", Importance.Setup, text) { Brief = text }];
     }
 
     private string DescribeVerdict()

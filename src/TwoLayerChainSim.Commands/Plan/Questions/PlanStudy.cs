@@ -23,6 +23,7 @@ internal sealed class PlanStudy
 
     private readonly PlanSettings _settings;
     private readonly ExclusionTest _exclusions;
+    private readonly RunConditions _conditions;
 
     private readonly PlanPrices _prices;
 
@@ -57,6 +58,7 @@ internal sealed class PlanStudy
         }
 
         _exclusions = new ExclusionTest(Targets);
+        _conditions = new RunConditions(scenario, step, HasTargets);
 
         // The sort is stable, so candidates with equal prices keep their order.
         Runner = runner ?? new StudyRunner();
@@ -229,8 +231,8 @@ internal sealed class PlanStudy
         }
 
         var quantiles = Targets.Select(target => target.Shown).OfType<Metric<LoadReport>>();
-        var isLengthened =
-            run.World.TransactionMeter is { ExtendsRun: true } || LongOperation.IsLengthened(Scenario);
+        var isLengthened = run.World.TransactionMeter is { ExtendsRun: true }
+            || LongOperation.IsLengthened(_conditions.CoversOutageTurns ? factory.Scenario : Scenario);
         if (HasTargets && !isLengthened && run.Tasks.Count == 1 && HasAttackersToExclude(factory.Scenario))
         {
             run.OmitWarmUp();
@@ -261,7 +263,7 @@ internal sealed class PlanStudy
         var changed = ScenarioOf(candidate).Changed(variation.Changes);
         var key = new RunKey(original.Scenario, changed.Settings.Scheme, swept, replication: 0, original.Seed);
         var run = new PlannedRun(key, changed, WorkEstimate.EstimateRun(changed));
-        return new RunConditions(Step, HasTargets).Apply(run, variation.OmitsOutage);
+        return _conditions.Apply(run, variation.OmitsOutage);
     }
 
     /// <summary>Lists the scenario of each candidate on demand, without preparing its runs.</summary>
@@ -295,9 +297,8 @@ internal sealed class PlanStudy
     private (ImmutableArray<PlannedRun> Points, Preparation FirstRuns) Prepare(IEnumerable<PlannedRun> points)
     {
         var intact = Runner.Prepare(Scenario, [.. points.Select(LongOperation.Lengthen)]);
-        var conditions = new RunConditions(Step, HasTargets);
         var firstRuns = HasOutages || Step is not null
-            ? Runner.Prepare(Scenario, [.. intact.Runs.Select(run => conditions.Apply(run))])
+            ? Runner.Prepare(Scenario, [.. intact.Runs.Select(run => _conditions.Apply(run))])
             : intact;
         foreach (var (point, firstRun) in intact.Runs.Zip(firstRuns.Runs))
         {
@@ -314,7 +315,7 @@ internal sealed class PlanStudy
         var candidate = new PlanCandidate(point.Key, _prices.Compute(point), asked)
         {
             Verdict = PlanVerdict.Open,
-            Work = EstimateWork(point),
+            Work = EstimateWork(_prepared[point.Key].FirstRun),
             Shards = world.Shards,
             Sites = world.MecNodes,
             DevicesPerSite = world.DeviceCount / world.MecNodes,

@@ -106,6 +106,93 @@ public class PlanBruteForceTests(ITestOutputHelper output)
         Assert.False(nearest <= 1 - Noise, $"Fewer sites suffice. {line}");
     }
 
+    [Fact]
+    public void No_lower_rate_suffices_for_a_small_deployment() => No_lower_rate_suffices_with_any_shards(seed: 1);
+
+    [Theory]
+    [Trait("Category", "LongSearch")]
+    [MemberData(nameof(Seeds))]
+    public void No_lower_rate_suffices_with_any_shards(int seed)
+    {
+        var random = new RandomStreams((ulong)seed, 0).Stream("backhaul");
+        T Pick<T>(params T[] choices) => choices[(int)(random.NextDouble() * choices.Length)];
+        var sites = seed == 1 ? 8 : Pick(8, 12, 16);
+        var question = new Question().With(Flag.Sites, $"{sites}").With(Flag.Devices, $"{sites * Pick(1, 2)}")
+            .With(Flag.ModelSize, Pick("500kB", "1MB")).With(new("seed", $"{seed}"));
+        int[] rates = [1, 2, 5, 10, 20, 50];
+        var pairs = (
+            from rate in rates
+            from row in PlanStudy.ListCandidates(Resolve(question.With(Flag.Backhaul, $"{rate}Mbit/s")))
+            select (Rate: rate, row.Settings.World.Shards, Time(row, singleRuns: 20).Quantile)).ToArray();
+
+        // Only the best number of shards is in time at this rate.
+        var rateOfDeadline = Pick(5, 10, 20);
+        var deadline = Math.Round(1.1 * pairs.Where(pair => pair.Rate == rateOfDeadline).Min(pair => pair.Quantile), 2);
+        var (study, advice) = Search(question.With(Flag.Backhaul, "least").With(new("plan.deadline", $"{deadline} s")));
+
+        var world = study.ScenarioOf(advice!).Settings.World;
+        var best = pairs.First(pair => pair.Quantile <= deadline);
+        Assert.True(best.Shards > 1, "The shards must matter.");
+        Assert.Equal(best.Rate * 1e6, world.Backbone.RateBitsPerSecond);
+        Assert.Contains(
+            pairs, pair => (pair.Rate, pair.Shards) == (best.Rate, world.Shards) && pair.Quantile <= deadline);
+    }
+
+    [Fact]
+    public void Few_shards_survive_an_outage_in_a_small_deployment() => No_fewer_shards_survive_an_outage(seed: 1);
+
+    /// <summary>The deadline is a little above the delay of the best row with a site down.</summary>
+    [Theory]
+    [Trait("Category", "LongSearch")]
+    [MemberData(nameof(Seeds))]
+    public void No_fewer_shards_survive_an_outage(int seed)
+    {
+        var random = new RandomStreams((ulong)seed, 0).Stream("outages");
+        T Pick<T>(params T[] choices) => choices[(int)(random.NextDouble() * choices.Length)];
+        var sites = seed == 1 ? 8 : Pick(8, 9, 12);
+        var question = new Question().With(Flag.Sites, $"{sites}").With(Flag.Devices, $"{sites}")
+            .With(Flag.ModelSize, "1MB").With(Flag.Backhaul, Pick("10Mbit/s", "20Mbit/s")).With(new("seed", $"{seed}"))
+            .With(new("network.placement", "uniform")).With(new("radio.rate-model", "shannon"));
+        ScenarioOverride[] outage = [new("faults", "[{kind: mec-down, count: 1}]")];
+        var rows = PlanStudy.ListCandidates(Resolve(question))
+            .Select(row => (row.Settings.World.Shards, Down: Time(row.Changed(outage), singleRuns: 160).Quantile))
+            .ToArray();
+        var deadline = Math.Round(1.15 * rows.Min(row => row.Down), 2);
+
+        var advice = Search(question.With(new("plan.deadline", $"{deadline} s")).With(new("plan.outages", "1"))).Advice;
+
+        var line = $"{Describe(question)} deadline {deadline}: {advice?.Shards} of {string.Join(", ", rows)}";
+        output.WriteLine(line);
+        Assert.True(rows[0].Down > deadline, $"The shards must matter. {line}");
+        Assert.True(rows.Any(row => row.Shards == advice?.Shards && row.Down <= deadline), $"Too slow. {line}");
+        Assert.False(rows.Any(row => row.Shards < advice!.Shards && row.Down <= (1 - Noise) * deadline), line);
+    }
+
+    [Theory]
+    [Trait("Category", "LongSearch")]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void No_fewer_sites_survive_an_outage(int seed)
+    {
+        var question = new Question().With(Flag.Devices, "24").With(Flag.ModelSize, "1MB").With(new("seed", $"{seed}"))
+            .With(Flag.Voters, "4").With(new("network.placement", "uniform")).With(new("d2d.enabled", "false"))
+            .With(new("radio.rate-model", "shannon")).With(new("radio.downlink-bandwidth", "5 MHz"));
+        ScenarioOverride[] outage = [new("faults", "[{kind: mec-down, count: 1}]")];
+        var pairs = (
+            from sites in Enumerable.Range(4, 9)
+            from row in PlanStudy.ListCandidates(Resolve(question.With(Flag.Sites, $"{sites}")))
+            select (Sites: sites, row.Settings.World.Shards, Time(row.Changed(outage), 160).Quantile)).ToArray();
+        var deadline = Math.Round(1.15 * pairs.Min(pair => pair.Quantile), 2);
+
+        var advice = Search(question.With(new("plan.deadline", $"{deadline} s")).With(new("plan.outages", "1"))).Advice;
+
+        var line = $"deadline {deadline}: {advice?.Sites} sites in {advice?.Shards} of {string.Join(", ", pairs)}";
+        output.WriteLine(line);
+        var inTime = pairs.Where(pair => pair.Quantile <= deadline).ToArray();
+        Assert.True(inTime.Any(pair => (pair.Sites, pair.Shards) == (advice!.Sites, advice.Shards)), line);
+        Assert.False(inTime.Any(pair => pair.Sites < advice!.Sites && pair.Quantile <= 0.9 * deadline), line);
+    }
+
     private static string Describe(Question question) =>
         string.Join(' ', question.Flags.Select(flag => $"{flag.Key.Option} {flag.Value}").Order());
 

@@ -50,7 +50,7 @@ public class LastingAdviceTests(TinyStudy scratch, ITestOutputHelper output) : I
         var reply = Ask($"plan --environment cross-silo --network {ring} --devices 8 --deadline 6s --outages 1 "
             + $"--parameters 25557032 --set learning.operations=4089000000 {Averaged}");
 
-        Assert.Matches("^With 1 site down, .* miss your 6 s deadline", reply.Text);
+        Assert.Matches("^With 1 site down, .* misses your 6 s deadline", reply.Text);
     }
 
     [Fact]

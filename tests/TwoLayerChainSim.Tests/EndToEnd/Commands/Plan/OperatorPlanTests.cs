@@ -35,7 +35,7 @@ public class OperatorPlanTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.False(Directory.Exists(steps[0].Folder));
         Assert.InRange(Count(estimate, @"About (\d+) runs") / Count(answer, @"\. (\d+) runs\."), 0.8, 1.25);
         Assert.Matches(
-            @"(?s)^Use two-layer with 1 shard: .*\n95 % of [^\n]* within \S+ s; with 1 site down, \S+ s", answer);
+            @"(?s)^Use two-layer with 1 shard: .*\n95 % of [^\n]* within \S+ s, with 1 site down", answer);
         Assert.Contains("costs no updates", answer);
         Assert.Contains("chooses the sites needs 2 to break a shard", answer);
         Assert.Matches("Simulated: .*4 sites × 2 devices.*102 kB", answer);

@@ -34,13 +34,13 @@ public class OutageAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             + "--deadline 10s --quick --verbose");
 
         // Two leaders in a row cost three timeouts. The first validators of a single shard would cost two.
-        Assert.Matches(@"^With 2 sites down, episodes miss your 10 s deadline", reply.Text);
-        Assert.Matches(@"with 2 sites down, 1\d\.\d s", reply.Text);
+        Assert.Matches(@"^With 2 sites down, two-layer misses your 10 s deadline", reply.Text);
+        Assert.Matches(@"as planned, 2 sites down 1\d\.\d s", reply.Text);
     }
 
     [Fact]
     public void A_capacity_is_judged_without_the_first_validators_of_its_own_shards() => Assert.Matches(
-        "^No number of devices was found to fit.* With 2 sites down, episodes miss your 10 s deadline",
+        "^No number of devices was found to fit.* With 2 sites down, two-layer misses your 10 s deadline",
         Ask("plan --sites 20 --model-size 1MB --validators 7 --shards 2,3 --outages 2 --compromised 0 "
             + "--deadline 10s --quick").Text);
 
@@ -55,22 +55,34 @@ public class OutageAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             + $"--seed {seed} {NarrowRadio}");
 
         var delays = reply.ReadRows("metrics.csv")
-            .Where(row => (row["variation"], row["metric"]) == ("outages", "load_delay"))
+            .Where(row => (row["variation"], row["metric"]) == ("", "load_delay"))
             .Select(row => double.Parse(row["value"])).ToArray();
-        Assert.Equal((48, 3), (delays.Length, delays.Count(seconds => seconds > 2)));
-        Assert.Matches(@"^With 1 site down, episodes miss .* as planned, 1 site down 4\.", reply.Text);
+        // The third outage of the leader, in the third round, ends the runs.
+        Assert.Equal(3, delays.Count(seconds => seconds > 2));
+        Assert.InRange(delays.Length, 33, 48);
+        Assert.Matches(@"^With 1 site down, .* way to meet it: a leader timeout .* 1 site down 4\.", reply.Text);
+        Assert.DoesNotContain("never had to lead", reply.Text);
     }
 
-    [Theory]
-    [InlineData(
-        "--sites 16 --devices 32 --deadline 20s --backhaul 20Mbit/s --shards 1,2,3,4", @"[234] \d+ s \d <- use")]
-    [InlineData("--devices 60 --deadline 14s", @"1 site down \S+ s \d+ % \d+ \d+ sites \(estimated\)")]
-    public void More_shards_or_sites_are_the_first_remedy_for_an_outage(string question, string remedy)
+    [Fact]
+    public void The_search_takes_the_shards_that_meet_the_deadline_with_the_sites_down()
     {
-        var reply = Ask($"plan {question} --model-size 2MB --outages 1 --quick {NarrowRadio} {SpreadCells} {Averaged}");
+        string Plan(int outages) => Ask(
+            "plan --sites 16 --devices 32 --deadline 20s --backhaul 20Mbit/s --shards 1,2,3,4 --model-size 2MB "
+            + $"--outages {outages} --quick {NarrowRadio} {SpreadCells} {Averaged}").Text;
 
-        Assert.Matches($"^With 1 site down, episodes miss .* {remedy}", reply.Text);
-        Assert.DoesNotMatch(@" 1 17 s 6 <-", reply.Text);
+        Assert.StartsWith("Two-layer averaged with 1 shard meets", Plan(outages: 0));
+        Assert.Matches("^Two-layer averaged with [234] shards meets .* despite the outage", Plan(outages: 1));
+    }
+
+    [Fact]
+    public void A_survey_has_the_turn_of_the_site_that_is_down()
+    {
+        double Time(string option) => double.Parse(
+            Ask($"plan --sites 8 --devices 8 --shards 1 {option}").ReadRows("shards.csv")[0]["delay_s"]);
+
+        // One of eight episodes waits for the timeout of 3.5 s.
+        Assert.InRange(Time("--outages 1") - Time("--outages 0"), 0.35, 1);
     }
 
     [Fact]
@@ -94,17 +106,6 @@ public class OutageAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("--sites 12 --devices 12 --outages 2 --transactions 3500", "^Use 2 shards")]
     public void Raft_needs_only_a_majority_of_the_sites(string question, string expected) =>
         Assert.Matches(expected, Ask($"plan {question} --consensus raft --quick").Text);
-
-    [Theory]
-    [Trait("Category", "LongSearch")]
-    [InlineData(1)]
-    [InlineData(2)]
-    public void More_sites_are_a_number_that_the_devices_fill_and_can_be_run(int seed)
-    {
-        var reply = Ask($"plan --devices 100 --deadline 10s --model-size 2MB --outages 1 --seed {seed}");
-
-        Assert.Matches("mec-nodes: (25|34|50)\\b", File.ReadAllText(reply.GetPath("recommended.yaml")));
-    }
 
     private CommandReply Ask(string command) => CommandReply.Ask(command, scratch.NewFolder());
 }

@@ -60,10 +60,9 @@ public class PlanAdviceTests(TinyStudy study) : IClassFixture<TinyStudy>
         var (result, answer, folder) =
             Plan([.. Small, "--deadline", "1s", "--outages", "1", "--network", Towns, .. NarrowRadio.Split(' ')]);
 
-        Assert.Equal(0, result.ExitCode);
+        Assert.Equal(4, result.ExitCode);
         Assert.Matches(
-            @"^With 1 site down, episodes miss your 1 s deadline\. "
-                + @"With all sites up, two-layer with 1 shard meets it\..* as planned, 1 site down [\d.]+ s .*"
+            @"^With 1 site down, two-layer misses your 1 s deadline\. One way .* as planned, 1 site down [\d.]+ s .*"
                 + "a leader timeout of (?!.*estimated)",
             answer);
         Assert.Contains(

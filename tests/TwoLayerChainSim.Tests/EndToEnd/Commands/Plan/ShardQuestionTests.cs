@@ -70,9 +70,12 @@ public class ShardQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         "Use 1 shard.* and 1 failed site cannot")]
     [InlineData("--sites 8 --devices 8 --compromised 9", 2, "up to 8 sites")]
     [InlineData("--sites 8 --devices 8 --backhaul least", 2, "plan.deadline: is missing")]
-    [InlineData("--sites 16 --shards 4 --compromised 3", 4, "^4 shards are not safe.* 4 54 %")] // 1 - 256/560
+    [InlineData("--sites 16 --shards 4 --compromised 3", 4, "^4 shards are not safe.* 2 3 54 %")] // 1 - 256/560
     [InlineData("--sites 8 --compromised 1 --quick", 0, "^Use 1 shard.* 8 sites × 10 devices")]
     [InlineData("--sites 8 --devices 8 --shards 1,4 --verbose", 0, @" 4 [\d.]+ \(rough\) \S+ 1 unsafe")]
+    [InlineData("--sites 18 --shards 1,3 --quick", 0, @"Halt Fork Forge \S+ 1 \S+ s 7 6 12 .*3 \S+ s 3 2 4")]
+    [InlineData("--sites 5 --consensus raft --quick", 0, @"Halt Fork Forge \S+ 1 \S+ s 1 1 1")]
+    [InlineData("--sites 7 --crashed 1 --quick --verbose", 0, "2 compromised sites to halt a shard, 3 to fork.* 5 to")]
     [InlineData("--sites 8 --devices 8 --shards 9,10", 2, "network.mec-nodes")]
     [InlineData("--sites 8 --shards 1,2 --designs central --deadline 1s", 2, "has no shards to compare")]
     [InlineData("--sites 8 --devices 8 --shards 1,2 --set gmuc.shards=2", 2, "keep one")]
