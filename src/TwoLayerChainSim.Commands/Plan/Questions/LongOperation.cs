@@ -66,7 +66,8 @@ internal static class LongOperation
 
     /// <summary>Builds a run that lasts until a load of single transactions is measured.</summary>
     /// <param name="hasTargets">True if many runs test a target, so that each can start at another moment.</param>
-    public static SchemeRun CreateRun(RunFactory factory, int replication, bool hasTargets)
+    /// <param name="hasAllSitesUp">True to leave out the random outage of the factory's scenario.</param>
+    public static SchemeRun CreateRun(RunFactory factory, int replication, bool hasTargets, bool hasAllSitesUp = false)
     {
         // The first replication stays as other commands run it, so that worst-link.yaml repeats its delay.
         var scenario = factory.Scenario;
@@ -78,8 +79,13 @@ internal static class LongOperation
         run.World.TransactionMeter?.ExtendsRun = true;
         return run;
 
-        WorldOptions Change(WorldOptions world) =>
-            OutageRounds.ChooseSites(world, scenario, replication) with { HasRandomStart = hasRandomStart };
+        WorldOptions Change(WorldOptions world)
+        {
+            world = hasAllSitesUp
+                ? OutageRounds.RestoreSites(world)
+                : OutageRounds.ChooseSites(world, scenario, replication);
+            return world with { HasRandomStart = hasRandomStart };
+        }
     }
 
     /// <summary>Returns whether all replications would otherwise meet the same leaders or measurements.</summary>

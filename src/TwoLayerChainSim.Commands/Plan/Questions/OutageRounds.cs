@@ -1,6 +1,8 @@
 using TwoLayerChainSim.Commands.Plan.Search;
 using TwoLayerChainSim.Engine.Numerics;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Studies.Running;
+using TwoLayerChainSim.Studies.Storage;
 
 namespace TwoLayerChainSim.Commands.Plan.Questions;
 
@@ -31,12 +33,39 @@ internal static class OutageRounds
     private static int CountRuns(ResolvedScenario scenario) =>
         scenario.Settings.World.MecNodes / scenario.Settings.Plan.Outages;
 
+    /// <summary>Returns a run with sites down, or the same run with all sites up if that misses more targets.</summary>
+    /// <remarks>An outage that cuts devices off shortens the episodes, and so could hide a missed deadline.</remarks>
+    /// <param name="execute">Executes the run; with all sites up if its argument is true.</param>
+    public static ReplicationResult ChooseWorse(
+        RunFactory factory, ImmutableArray<PlanTarget> targets, Func<bool, ReplicationResult> execute)
+    {
+        var (down, world) = (execute(false), factory.World);
+        if (targets.IsEmpty || !HasOutage(world, factory.Scenario))
+        {
+            return down;
+        }
+
+        var sample = PlanSample.FromResult(down);
+        if (sample.HasFailed || sample.Updates >= (double)world.DeviceCount / world.Tasks || Score(down) <= 0)
+        {
+            return down;
+        }
+
+        var up = execute(true);
+        return Score(up) < Score(down) ? up : down;
+
+        double Score(ReplicationResult run) => targets.Sum(target => target.Score(PlanSample.FromResult(run)));
+    }
+
+    /// <summary>Removes the question's outage from a world that has it.</summary>
+    public static WorldOptions RestoreSites(WorldOptions world) =>
+        world with { Faults = world.Faults with { Faults = world.Faults.Faults[..^1] } };
+
     /// <summary>Names the sites of the question's outage, which is the last fault. Other worlds stay.</summary>
     public static WorldOptions ChooseSites(WorldOptions world, ResolvedScenario scenario, int replication)
     {
         var (faults, count) = (world.Faults.Faults, scenario.Settings.Plan.Outages);
-        if (count == 0 || count > world.MecNodes || faults.IsEmpty
-            || faults[^1].Kind != MecOutage.Entry || faults[^1].Select.Count != count)
+        if (!HasOutage(world, scenario))
         {
             return world;
         }
@@ -47,5 +76,12 @@ internal static class OutageRounds
         var down = new FaultSelection { Nodes = [.. sites.Skip(turn * count).Take(count).Order()] };
         var named = faults.SetItem(faults.Length - 1, faults[^1] with { Select = down });
         return world with { Faults = world.Faults with { Faults = named } };
+    }
+
+    private static bool HasOutage(WorldOptions world, ResolvedScenario scenario)
+    {
+        var (faults, count) = (world.Faults.Faults, scenario.Settings.Plan.Outages);
+        return count > 0 && count <= world.MecNodes && !faults.IsEmpty
+            && faults[^1].Kind == MecOutage.Entry && faults[^1].Select.Count == count;
     }
 }

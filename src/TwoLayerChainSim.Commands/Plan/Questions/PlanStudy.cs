@@ -219,11 +219,12 @@ internal sealed class PlanStudy
 
     /// <summary>Executes one run, and also measures the quantiles that the targets ask for.</summary>
     public ReplicationResult Measure(RunKey key, RunFactory factory, CancellationToken cancellation) =>
-        _exclusions.Measure(factory, chosen => Execute(key, chosen, cancellation));
+        _exclusions.Measure(factory, chosen => OutageRounds.ChooseWorse(
+            chosen, Targets, isIntact => Execute(key, chosen, isIntact, cancellation)));
 
-    private ReplicationResult Execute(RunKey key, RunFactory factory, CancellationToken cancellation)
+    private ReplicationResult Execute(RunKey key, RunFactory factory, bool isIntact, CancellationToken cancellation)
     {
-        var run = LongOperation.CreateRun(factory, key.Replication, HasTargets);
+        var run = LongOperation.CreateRun(factory, key.Replication, HasTargets, isIntact);
         if (PlanAssumptions.Settles(Scenario))
         {
             // A variation that sets the episodes is not extended.

@@ -209,8 +209,10 @@ internal sealed class PlanSearch(
             return (contender + 1, step);
         }
 
-        // A trial is too close to call if it would need, in total, over half of the remaining budget.
-        var isTooClose = trial.Meets is null && trial.Runs >= _runsBeforeSkipping
+        // A trial is too close to call if it would need, in total, over half of the remaining budget. No other
+        // candidate passes sooner than one whose scores are all perfect.
+        var hasMissed = trial.Bets.Any(bet => bet.Mean < 1);
+        var isTooClose = trial.Meets is null && hasMissed && trial.Runs >= _runsBeforeSkipping
             && trial.RunsToGo() + trial.Runs > (budget - Spent) / 2.0;
         if (!isTooClose)
         {

@@ -88,7 +88,7 @@ public class BackhaulTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         double Time(string scenario) => ReadExchange(Ask("run", $"{folder}/{scenario}.yaml").Folder);
         Assert.Matches(advice, answer);
-        Assert.Equal(10, Time("recommended") / Time("upgraded"), tolerance: 1.5);
+        Assert.Equal(10, Time("closest") / Time("upgraded"), tolerance: 1.5);
     }
 
     [Theory]

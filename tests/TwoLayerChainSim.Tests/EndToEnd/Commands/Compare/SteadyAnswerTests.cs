@@ -124,7 +124,8 @@ public class SteadyAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void A_plan_for_the_least_backhaul_describes_its_fastest_candidate() => Assert.Matches(
         "about 3,0.. of 3,500 .* a check must take at most",
-        Ask("plan --sites 8 --devices 8 --transactions 3500 --deadline 10s --backhaul least --verbose").Text);
+        Ask("plan --sites 8 --devices 8 --transactions 3500 --deadline 10s --backhaul least --shards 1 --verbose")
+            .Text);
 
     [Fact]
     public void The_row_without_a_load_leaves_out_the_joint_start_of_tasks()

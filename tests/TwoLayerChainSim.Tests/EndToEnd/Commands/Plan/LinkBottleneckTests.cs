@@ -61,7 +61,7 @@ public class LinkBottleneckTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var settings = cell.Groups[1].Value.Replace("\"\"", "\"");
 
         Assert.Matches(@"way to meet it: Graz–Hub at \d\d Mbit/s and Hub–Linz at \d\d Mbit/s\.", answer);
-        Assert.InRange(Time($"{folder}/recommended.yaml", settings), 10, 15);
+        Assert.InRange(Time($"{folder}/closest.yaml", settings), 10, 15);
     }
 
     [Fact]

@@ -34,13 +34,13 @@ public class OutageAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             + "--deadline 10s --quick --verbose");
 
         // Two leaders in a row cost three timeouts. The first validators of a single shard would cost two.
-        Assert.Matches(@"^With 2 sites down, two-layer misses your 10 s deadline", reply.Text);
+        Assert.Matches(@"^With 2 sites down, .*miss", reply.Text);
         Assert.Matches(@"as planned, 2 sites down 1\d\.\d s", reply.Text);
     }
 
     [Fact]
     public void A_capacity_is_judged_without_the_first_validators_of_its_own_shards() => Assert.Matches(
-        "^No number of devices was found to fit.* With 2 sites down, two-layer misses your 10 s deadline",
+        "^No number of devices was found to fit.* With 2 sites down, .*miss",
         Ask("plan --sites 20 --model-size 1MB --validators 7 --shards 2,3 --outages 2 --compromised 0 "
             + "--deadline 10s --quick").Text);
 
@@ -73,6 +73,22 @@ public class OutageAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         Assert.StartsWith("Two-layer averaged with 1 shard meets", Plan(outages: 0));
         Assert.Matches("^Two-layer averaged with [234] shards meets .* despite the outage", Plan(outages: 1));
+    }
+
+    /// <summary>The sites have no neighbours, so an outage relieves the slow links of updates.</summary>
+    [Fact]
+    public void An_outage_that_cuts_devices_off_hides_no_missed_deadline()
+    {
+        const string Deployment =
+            "--environment cross-silo --sites 4 --devices 8 --model-size 10MB --backhaul 10Mbit/s";
+        double Time(string option) => double.Parse(
+            Ask($"plan {Deployment} --shards 1 {option}").ReadRows("shards.csv")[0]["delay_s"]);
+
+        var (up, down) = (Time("--outages 0"), Time("--outages 1"));
+        var reply = Ask($"plan {Deployment} --outages 1 --deadline {0.97 * up:0.0}s --quick --set plan.runs=60");
+
+        Assert.InRange(down / up, 0, 0.9);
+        Assert.False(File.Exists(reply.GetPath("recommended.yaml")), reply.Text);
     }
 
     [Fact]

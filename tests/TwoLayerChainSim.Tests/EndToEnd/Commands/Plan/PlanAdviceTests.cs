@@ -18,7 +18,7 @@ public class PlanAdviceTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Fact]
     public void The_question_of_the_manual_gets_confirmed_remedies_with_smaller_numbers()
     {
-        var smaller = new Dictionary<string, string> { ["3000"] = "8", ["40"] = "4", ["30s"] = "8s" };
+        var smaller = new Dictionary<string, string> { ["80"] = "8", ["8"] = "4", ["20s"] = "8s" };
         var page = File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "guides", "plan.md"));
         var question = Regex.Match(page, "(?m)^twolayerchain plan (--devices.* --sites .*)$").Groups[1].Value;
         question += $" {NarrowRadio} {SpreadCells}";

@@ -40,7 +40,7 @@ public class PlanGrowthTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("--sites 4,8 --devices 4", "each of the 8 sites needs a device")]
+    [InlineData("--sites 4,8 --devices 4", "--devices: found 4")]
     [InlineData("--sites 4 --set plan.growth=[tasks=2]", "plan.growth: found 'tasks=2'; allowed: one list of sites")]
     [InlineData("--sites 4,8 --set plan.growth=[sites=4]", "keep one")]
     public void An_invalid_list_is_refused(string options, string cause) => Assert.Contains(cause, Ask(options).Cause);

@@ -64,7 +64,7 @@ public class PlanOptionTests(TinyStudy study) : IClassFixture<TinyStudy>
     {
         var (_, answer, _) = Plan([.. Small, "--deadline", "2s", "--backhaul", "least", "--quick"]);
 
-        var rates = Regex.Match(answer, @"with (\d+) Mbit/s between sites.* 100 % .* only (\d+) Mbit/s .* 0 %");
+        var rates = Regex.Match(answer, @"and (\d+) Mbit/s between sites.* 100 % .* only (\d+) Mbit/s .* 0 %");
         Assert.True(rates.Success, answer);
         string AskWith(Group rate) => Plan(
             [.. Small, "--deadline", "2s", "--backhaul", $"{rate}Mbit/s", "--quick", "--set", "plan.runs=6"]).Answer;
