@@ -22,7 +22,9 @@ internal sealed class GrowthExperiment(
 
     public override bool IsSearch => true;
 
-    public override IReadOnlyList<string> SweptKeys => [.. base.SweptKeys, PlanVariation.Column];
+    /// <remarks>The columns have the order of a run's values, from which its id is computed.</remarks>
+    public override IReadOnlyList<string> SweptKeys =>
+        [.. base.SweptKeys.Except([PlanGrowth.Column]), PlanVariation.Column, PlanGrowth.Column];
 
     /// <summary>Answers <c>--dry-run</c> with the expected runs and seconds of each size.</summary>
     public ResultTable Estimate(CancellationToken cancellation)

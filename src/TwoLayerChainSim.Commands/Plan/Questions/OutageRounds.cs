@@ -52,7 +52,14 @@ internal static class OutageRounds
         }
 
         var up = execute(true);
-        return Score(up) < Score(down) ? up : down;
+        if (Score(up) >= Score(down))
+        {
+            return down;
+        }
+
+        // The answer still has to say how many updates the outage costs.
+        var updates = new Measurement(Metrics.Aggregated, sample.Updates);
+        return up.WithMeasurements([.. up.Measurements.Select(one => one.Metric == updates.Metric ? updates : one)]);
 
         double Score(ReplicationResult run) => targets.Sum(target => target.Score(PlanSample.FromResult(run)));
     }

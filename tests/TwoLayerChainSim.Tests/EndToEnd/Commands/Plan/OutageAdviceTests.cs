@@ -35,7 +35,7 @@ public class OutageAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         // Two leaders in a row cost three timeouts. The first validators of a single shard would cost two.
         Assert.Matches(@"^With 2 sites down, .*miss", reply.Text);
-        Assert.Matches(@"as planned, 2 sites down 1\d\.\d s", reply.Text);
+        Assert.Matches(@"2 sites down; .*─ 2 1\d\.\d", reply.Text);
     }
 
     [Fact]
@@ -85,10 +85,11 @@ public class OutageAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             Ask($"plan {Deployment} --shards 1 {option}").ReadRows("shards.csv")[0]["delay_s"]);
 
         var (up, down) = (Time("--outages 0"), Time("--outages 1"));
-        var reply = Ask($"plan {Deployment} --outages 1 --deadline {0.97 * up:0.0}s --quick --set plan.runs=60");
+        var reply = Ask($"plan {Deployment} --outages 1 --deadline {0.97 * up:0.0}s --quick --verbose");
 
         Assert.InRange(down / up, 0, 0.9);
         Assert.False(File.Exists(reply.GetPath("recommended.yaml")), reply.Text);
+        Assert.Contains("The outage costs 25 % of the updates", reply.Text);
     }
 
     [Fact]

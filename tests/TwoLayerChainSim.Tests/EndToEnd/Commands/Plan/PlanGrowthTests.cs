@@ -40,6 +40,12 @@ public class PlanGrowthTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
+    [InlineData("--sites 4,5 --deadline 3s --model-size 1MB", @" 5 up to \d+ devices with 1 shard")]
+    [InlineData("--sites 4,8 --devices 8 --outages 1", "Advice by size, with 1 site down")]
+    public void Searches_that_change_their_runs_get_rows_too(string options, string expected) =>
+        Assert.Matches(expected, Ask($"{options} --quick").Text);
+
+    [Theory]
     [InlineData("--sites 4,8 --devices 4", "--devices: found 4")]
     [InlineData("--sites 4 --set plan.growth=[tasks=2]", "plan.growth: found 'tasks=2'; allowed: one list of sites")]
     [InlineData("--sites 4,8 --set plan.growth=[sites=4]", "keep one")]
