@@ -18,7 +18,7 @@ public class PlanAdviceTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Fact]
     public void The_question_of_the_manual_gets_confirmed_remedies_with_smaller_numbers()
     {
-        var smaller = new Dictionary<string, string> { ["3000"] = "8", ["40"] = "4", ["30s"] = "8s" };
+        var smaller = new Dictionary<string, string> { ["80"] = "8", ["8"] = "4", ["20s"] = "8s" };
         var page = File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "guides", "plan.md"));
         var question = Regex.Match(page, "(?m)^twolayerchain plan (--devices.* --sites .*)$").Groups[1].Value;
         question += $" {NarrowRadio} {SpreadCells}";
@@ -60,10 +60,9 @@ public class PlanAdviceTests(TinyStudy study) : IClassFixture<TinyStudy>
         var (result, answer, folder) =
             Plan([.. Small, "--deadline", "1s", "--outages", "1", "--network", Towns, .. NarrowRadio.Split(' ')]);
 
-        Assert.Equal(0, result.ExitCode);
+        Assert.Equal(4, result.ExitCode);
         Assert.Matches(
-            @"^With 1 site down, episodes miss your 1 s deadline\. "
-                + @"With all sites up, two-layer with 1 shard meets it\..* as planned, 1 site down [\d.]+ s .*"
+            @"^With 1 site down, two-layer misses your 1 s deadline\. One way .* as planned, 1 site down [\d.]+ s .*"
                 + "a leader timeout of (?!.*estimated)",
             answer);
         Assert.Contains(
