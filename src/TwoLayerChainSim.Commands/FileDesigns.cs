@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Scenarios.Deriving;
 using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Migrating;
 using TwoLayerChainSim.Scenarios.Options;
@@ -69,6 +70,26 @@ internal static class FileDesigns
             ? change
             : change with { Stated = draft[change.Key.Path].Stated, Overlay = Overlay.Implied }));
     }
+
+    /// <summary>Turns the values of a variant's flags into overlays, so that no file gives them to a rival.</summary>
+    /// <param name="deployment">The scenario before the flags.</param>
+    public static void KeepFlagsInVariant(ScenarioLayers layers, IEnumerable<Flag> flags, ResolvedScenario deployment)
+    {
+        var draft = layers.Draft;
+        layers.Set(
+            from key in ListKeysOfDesign(flags)
+            where draft[key].Stated is not null
+            select draft[key] with { Stated = deployment[key].Stated, Overlay = Overlay.Implied });
+    }
+
+    /// <summary>Lists the keys that the flags of a variant set. The sites and devices are the deployment's.</summary>
+    public static IEnumerable<string> ListKeysOfDesign(IEnumerable<Flag> flags) =>
+        flags.Except([Flag.Sites, Flag.Devices]).SelectMany(flag => flag switch
+        {
+            { Shorthand: { } shorthand } => [shorthand],
+            _ when flag.Key == Flag.Parameters.Key => [flag.Key, SizeValues.OperationsKey],
+            _ => flag.Keys,
+        });
 
     /// <summary>Puts the listed designs before the variants, if a scenario has both.</summary>
     public static void Join(ScenarioLayers layers)

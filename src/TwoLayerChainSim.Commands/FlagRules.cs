@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Commands.Plan.Questions;
-using TwoLayerChainSim.Scenarios.Deriving;
 using TwoLayerChainSim.Scenarios.Files.Inputs;
 using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Options;

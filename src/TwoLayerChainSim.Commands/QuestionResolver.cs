@@ -95,7 +95,12 @@ internal sealed class QuestionResolver
 
         _flags.RestorePublished();
         _flags.MakeWayFor(attacks);
+        var ofDeployment = Draft;
         _flags.ApplyFlags();
+        if (!_question.FlagSources.IsEmpty)
+        {
+            FileDesigns.KeepFlagsInVariant(_layers, _question.FlagSources.Keys, ofDeployment);
+        }
         ReopenSizesOfTable();
         if (lists is not null && _terms.Lists == ListUse.Comparison)
         {

@@ -3,7 +3,7 @@ using TwoLayerChainSim.Answers.Explaining;
 using TwoLayerChainSim.Answers.Figures.Data;
 using TwoLayerChainSim.Answers.Page;
 using TwoLayerChainSim.Answers.Web;
-using TwoLayerChainSim.Commands.Plan.Answer;
+using TwoLayerChainSim.Commands.Plan.Answer.Figures;
 
 namespace TwoLayerChainSim.Cli.Explore;
 

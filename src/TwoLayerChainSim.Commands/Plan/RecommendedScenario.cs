@@ -4,6 +4,7 @@ using TwoLayerChainSim.Commands.Plan.Results;
 using TwoLayerChainSim.Commands.Plan.Search;
 using TwoLayerChainSim.Model.Schemes.FlChain;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
+using TwoLayerChainSim.Scenarios.Deriving;
 using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Studies.Running;
@@ -83,47 +84,47 @@ internal static class RecommendedScenario
 
         var recommended = planned.Changed(changes);
         var fileName = isAdvised ? NameAdvice(study) : ClosestFileName;
-        Save(folder, fileName, headline, recommended);
+        Save(fileName, headline, recommended);
         if (result.Bottleneck is { Links: not null, Upgrade: { } upgrade })
         {
             var upgradedHeadline = $"{headline}\n# The links that limit it have {upgrade.Words}.";
             var upgraded = recommended.Changed(upgrade.Changes);
-            Save(folder, UpgradedFileName, upgradedHeadline, upgraded);
+            Save(UpgradedFileName, upgradedHeadline, upgraded);
         }
 
         if (result.Failures is { } failures)
         {
-            WriteFailure(folder, LinkFileName, "link", subject, recommended, failures.Link);
-            WriteFailure(folder, SiteFileName, "site", subject, recommended, failures.Site);
+            SaveFailure(LinkFileName, "link", failures.Link);
+            SaveFailure(SiteFileName, "site", failures.Site);
         }
+
+        void Save(string name, string head, ResolvedScenario point) =>
+            PortableScenario.WriteDeployment(folder, name, head, SeparateVariant(point, study.Scenario));
+
+        void SaveFailure(string name, string part, FailureEffect effect) => Save(
+            name, $"{subject}, without the {part} whose loss hurts it most.",
+            recommended.Changed([new("name", $"worst-{part}"), new("replications", "1"), .. effect.Variation.Changes]));
     }
 
-    private static void WriteFailure(
-        ResultFolder folder, string fileName, string part, string subject, ResolvedScenario recommended,
-        FailureEffect effect)
+    /// <summary>Keeps the values of a planned variant in that variant, so that the other designs lack them.</summary>
+    private static ResolvedScenario SeparateVariant(ResolvedScenario advice, ResolvedScenario asked)
     {
-        var scenario = recommended.Changed(
-            [new("name", $"worst-{part}"), new("replications", "1"), .. effect.Variation.Changes]);
-        var headline = $"{subject}, without the {part} whose loss hurts it most.";
-        Save(folder, fileName, headline, scenario);
-    }
-
-    /// <summary>Keeps the keys of a planned variant in that variant, so that the other designs lack them.</summary>
-    private static void Save(ResultFolder folder, string name, string headline, ResolvedScenario advice)
-    {
-        if (advice.Settings.Compare.Variants is [.. var others, var planned])
+        if (advice.Settings.Compare.Variants is not [.. var others, var planned])
         {
-            // The advice may have replaced a key, and the deployment already has the values of the flags.
-            var kept = planned.Changes.RemoveAll(change => advice[change.Key.Path].Value.Yaml != change.Value.Yaml);
-            var variants = Variant.ToValue([.. others, planned with { Changes = kept, Flags = [] }]);
-            var ofDeployment =
-                from change in kept
-                let usual = change.Key.IsAuto ? AutoKeys.Word : change.Key.Default
-                select new ScenarioOverride(change.Key.Path, advice[change.Key.Path].Stated?.Yaml ?? usual);
-            advice = advice.Changed([.. ofDeployment, new(Variant.Key, variants.Yaml)]);
+            return advice;
         }
 
-        PortableScenario.WriteDeployment(folder, name, headline, advice);
+        // The advice may have replaced a key.
+        var kept = planned.Changes.RemoveAll(change => advice[change.Key.Path].Value.Yaml != change.Value.Yaml);
+        var keys = kept.Select(change => change.Key.Path)
+            .Union(FileDesigns.ListKeysOfDesign(planned.Flags.Select(flag => Flag.Find(flag.Key)!))).ToList();
+        keys.AddRange(keys.Contains(Flag.Parameters.Key) ? [SizeValues.PlannedModelKey] : []);
+        var ofDeployment =
+            from key in keys
+            let usual = asked[key].Key.IsAuto ? AutoKeys.Word : asked[key].Key.Default
+            select new ScenarioOverride(key, asked[key].Stated?.Yaml ?? usual);
+        var variants = Variant.ToValue([.. others, planned with { Changes = kept }]);
+        return advice.Changed([.. ofDeployment, new(Variant.Key, variants.Yaml)]);
     }
 
     /// <summary>Lists the designs of the planned scenario, or else its design and a rival.</summary>

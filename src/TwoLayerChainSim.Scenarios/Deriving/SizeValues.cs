@@ -5,15 +5,17 @@ using TwoLayerChainSim.Scenarios.Files.Inputs;
 using TwoLayerChainSim.Scenarios.Files.Training;
 using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Options;
+using TwoLayerChainSim.Scenarios.Resolving;
 
 namespace TwoLayerChainSim.Scenarios.Deriving;
 
 /// <summary>The sites, devices, model and clean samples that follow from totals and from a table.</summary>
 internal static class SizeValues
 {
+    public const string PlannedModelKey = "plan.model-size";
+    public const string OperationsKey = "learning.operations";
     private const string PlannedSitesKey = "plan.sites";
     private const string PlannedDevicesKey = "plan.devices";
-    private const string PlannedModelKey = "plan.model-size";
     private const string CleanSamplesKey = "learning.validation-samples";
 
     /// <summary>With fewer clean samples, the update check rejects a quarter of the honest updates.</summary>
@@ -45,9 +47,22 @@ internal static class SizeValues
 
         if (values[PlannedModelKey] is { IsSet: true } size)
         {
-            values.Imply(PlannedModelKey, Flag.Parameters.Key, Question.CountParameters(size.Value.Number));
+            var parameters = Question.CountParameters(size.Value.Number);
+            if (values[Flag.Parameters.Key].IsOpen && ScaleOperations(values.World.Learning, parameters) is { } scaled)
+            {
+                values.Replace(PlannedModelKey, OperationsKey, scaled);
+            }
+
+            values.Imply(PlannedModelKey, Flag.Parameters.Key, parameters);
         }
     }
+
+    /// <summary>Returns the stated operations for another size, with the same work per parameter; else null.</summary>
+    /// <remarks>A program tells its size only later.</remarks>
+    public static string? ScaleOperations(LearningOptions learning, int parameters) =>
+        learning.Operations > 0 && (learning.Parameters > 0 || learning.Program.IsNone)
+            ? NumberText.FormatShortest(learning.Operations * parameters / ScenarioWork.Parameters(learning))
+            : null;
 
     /// <summary>Takes the sites from a file, unless the scenario has its own number.</summary>
     public static void ImplySites(DerivedValues values, string fileKey, int? sites)

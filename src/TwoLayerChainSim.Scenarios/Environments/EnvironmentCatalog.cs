@@ -178,8 +178,8 @@ internal static class EnvironmentCatalog
             "Organisations in five regions of the world, each with devices in its city; otherwise like metro-5g",
             MeasuredSource,
             [
-                // Neighbours in this list share a shard, so Europe must not stand beside Australia.
-                new("backbone.regions", "[us-east-1, eu-north-1, us-west-1, ap-southeast-2, ap-northeast-1]",
+                // Neighbours in this list share a shard, so it goes westward from Europe.
+                new("backbone.regions", "[eu-north-1, us-east-1, us-west-1, ap-northeast-1, ap-southeast-2]",
                     "Round trips of AWS by cloudping; the regions in which asonnino/hotstuff was measured")
                 {
                     Unless = OtherDelays,

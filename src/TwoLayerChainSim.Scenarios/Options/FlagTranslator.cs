@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
+using TwoLayerChainSim.Scenarios.Deriving;
 using TwoLayerChainSim.Scenarios.Files.Inputs;
 using TwoLayerChainSim.Scenarios.Settings;
 
@@ -11,7 +12,6 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
     public const string TaskCellsKey = "load.task-cells";
 
     private const string RateKey = "transactions.rate";
-    private const string OperationsKey = "learning.operations";
 
     /// <summary>Each shard is the chain of one area, and its sites divide the sending to other shards.</summary>
     public static readonly (string Key, string Value)[] AreaShards =
@@ -117,12 +117,12 @@ internal sealed class FlagTranslator(Question question, ScenarioLayers layers, P
     {
         var (flag, sizes) = (question.Has(Flag.ModelSize) ? Flag.ModelSize : Flag.Parameters, question.TaskSizes);
         var learning = layers.Draft.Settings.World.Learning;
-        var setsOperations = question.Sets(OperationsKey);
-        if (sizes.Length > 0 && learning is { Parameters: > 0, Operations: > 0 } && !setsOperations)
+        var setsOperations = question.Sets(SizeValues.OperationsKey);
+        var hasOwnSize = learning.Parameters > 0 || question.File is not null;
+        if (sizes.Length > 0 && hasOwnSize && !setsOperations
+            && SizeValues.ScaleOperations(learning, sizes.Max()) is { } operations)
         {
-            // The model keeps its work per parameter, so that a larger one never trains faster.
-            var operations = NumberText.FormatShortest(learning.Operations * sizes.Max() / learning.Parameters);
-            layers.Set(new ScenarioOverride(OperationsKey, operations, question.Locate(flag)));
+            layers.Set(new ScenarioOverride(SizeValues.OperationsKey, operations, flag.Option));
         }
 
         Set(flag, question.Parameters);

@@ -34,7 +34,7 @@ internal sealed partial record Question
     public bool IsQuick { get; init; }
 
     /// <summary>The places of the flags that a variant sets.</summary>
-    private ImmutableDictionary<Flag, string> FlagSources { get; init; } = [];
+    public ImmutableDictionary<Flag, string> FlagSources { get; private init; } = [];
 
     /// <summary>All values that need no translation.</summary>
     public ScenarioOverride[] LiteralKeys =>
@@ -199,6 +199,11 @@ internal sealed partial record Question
             var flag = Flag.Find(name)!;
             var source = place == flag.Option ? place : $"{place}: '{variant!.Parent ?? variant.Family}': {name}";
             new Question().With(flag, text).RequireOneValue(flag, new(source));
+            if (Flags.Any(typed => typed.Key.Key == flag.Key && (typed.Key, typed.Value) != (flag, text)))
+            {
+                throw new InputException($"{flag.Option}: the variant '{variant!.Name}' has {name}={text}; change the "
+                    + $"variant, or take another design with {Flag.Designs.Option}");
+            }
             question = question.With(flag, text) with { FlagSources = question.FlagSources.SetItem(flag, source) };
         }
 

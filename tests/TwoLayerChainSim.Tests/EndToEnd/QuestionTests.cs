@@ -69,7 +69,7 @@ public class QuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         File.WriteAllText(file, File.ReadAllText(file).Replace(" mec-nodes: 8", " mec-nodes: 9"));
 
         Assert.Equal(
-            Read(Ask($"compare --sites 9 --devices 18 --shards 2 --parameters 25k {Timed}").Folder),
+            Read(Ask($"compare --sites 9 --devices 16 --shards 2 --parameters 25k {Timed}").Folder),
             Read(Ask($"compare {Timed}", file).Folder));
 
         static string Read(string folder) => File.ReadAllText(Path.Combine(folder, "metrics.csv"));

@@ -53,6 +53,7 @@ internal static class ResultFileReference
         ("plan.csv", "each candidate configuration, and whether it meets the targets"),
         ("capacity.csv", "the delay for several numbers of devices, if `plan` seeks the most"),
         ("shards.csv", "delay, throughput and safety for each number of shards"),
+        ("growth.csv", "the advice for each listed number of sites or devices"),
         ("changes.csv", "the changes that were tried, and whether each meets the deadline"),
         ("calibration.csv", "each measurement beside its simulated value"),
         ("calibrated.yaml", "the scenario with the fitted constants"),
@@ -71,6 +72,8 @@ internal static class ResultFileReference
     private static readonly Dictionary<string, string> Unsampled = new()
     {
         ["rules.log"] = "studies with rules in Python",
+        ["growth.csv"] = "`plan` with a list of sites or devices",
+        ["closest.yaml"] = "`plan`",
         ["upgraded.yaml"] = "`plan` on a network of links",
         ["worst-link.yaml"] = "`plan` on a network of links",
         ["worst-site.yaml"] = "`plan` on a network of links",

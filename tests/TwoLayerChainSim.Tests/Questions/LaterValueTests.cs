@@ -17,7 +17,7 @@ public class LaterValueTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("compromised=1", "attacks.malicious-mec-nodes=0", "attacks.malicious-fraction=0")]
     [InlineData("attack=sign-flip", "attacks.label-attack=none", "attacks.update-attack=sign-reversal")]
     [InlineData("attack=whitewashing", "attacks.whitewashing=false", "attacks.whitewashing=false")]
-    [InlineData("learning.operations=12273152", "model-size=1MB", "learning.operations=12273152")]
+    [InlineData("learning.operations=12273152", "parameters=50900", "learning.operations=24546304")]
     [InlineData("compromised=1", "attack=sign-flip", "attacks.malicious-votes=true")]
     [InlineData("devices=24", "network.devices-per-mec=6", "network.devices-per-mec=6")]
     [InlineData("compare.defence=same", "designs=flchain", "aggregation.check=reference")]

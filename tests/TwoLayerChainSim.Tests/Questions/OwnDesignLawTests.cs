@@ -35,9 +35,27 @@ public class OwnDesignLawTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
-    public void The_advice_of_a_plan_keeps_the_variant_and_its_rivals_apart()
+    public void An_option_that_the_variant_would_replace_is_refused() => Assert.Contains(
+        "--shards: the variant 'Aa' has shards=2",
+        Ask("plan --shards 1,2", Save("compare.variants: {Aa: {shards: 2}}")).Cause);
+
+    [Fact]
+    public void A_planned_size_keeps_the_work_per_parameter()
     {
-        var file = Save("compare: {designs: [two-layer], variants: {Ours: {scheme: two-layer, compression.bits: 8}}}");
+        string AskDelay(string options, string keys) => Regex.Match(
+            Ask($"plan --shards 1 --quick{options}", Save($"learning.operations: 5000000\n{keys}")).Text,
+            @"[0-9.]+ s\b").Value;
+
+        Assert.Equal(AskDelay(" --model-size 2MB", ""), AskDelay("", "plan.model-size: 2 MB"));
+        Assert.NotEqual(AskDelay(" --model-size 2MB", ""), AskDelay("", ""));
+    }
+
+    [Theory]
+    [InlineData("compression.bits: 8")]
+    [InlineData("model-size: 100kB, consensus: raft")]
+    public void The_advice_of_a_plan_keeps_the_variant_and_its_rivals_apart(string keys)
+    {
+        var file = Save($"compare: {{designs: [two-layer], variants: {{Ours: {{scheme: two-layer, {keys}}}}}}}");
 
         var plan = Ask("plan --shards 1", file);
         var swept = Ask("sweep", plan.GetPath("recommended.yaml"));

@@ -48,13 +48,13 @@ internal abstract class FengFigure(string id, string title, string place) : Repr
     /// <summary>
     /// Reads a shipped scenario and applies overrides of the form <c>key=value</c>. It first sets
     /// <c>compare.delay-episodes</c> to 1, so each run that measures only delay simulates one episode. The sites of
-    /// two-layer exchange every update, as in the paper.
+    /// two-layer exchange every update, and no rival gets its check, as in the paper.
     /// </summary>
     protected static ResolvedScenario ReadScenario(
         string file, ReproductionSettings settings, params IEnumerable<string> changes) =>
             settings.ReadScenario(
                 new ShippedScenario(file).Text, file,
-                ["compare.delay-episodes=1", "two-layer.cross-chain=updates", .. changes]);
+                ["compare.delay-episodes=1", "two-layer.cross-chain=updates", "compare.defence=own", .. changes]);
 
     private static string Format(int number) => number.ToString(CultureInfo.InvariantCulture);
 }

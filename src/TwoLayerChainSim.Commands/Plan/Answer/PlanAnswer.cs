@@ -3,6 +3,7 @@ using TwoLayerChainSim.Answers.Findings;
 using TwoLayerChainSim.Answers.Findings.Caveats;
 using TwoLayerChainSim.Answers.Page;
 using TwoLayerChainSim.Commands.Plan.Advice;
+using TwoLayerChainSim.Commands.Plan.Answer.Figures;
 using TwoLayerChainSim.Commands.Plan.Questions;
 using TwoLayerChainSim.Commands.Plan.Results;
 using TwoLayerChainSim.Commands.Plan.Search;

@@ -4,6 +4,7 @@ using TwoLayerChainSim.Answers.Findings.Caveats;
 using TwoLayerChainSim.Answers.Formatting;
 using TwoLayerChainSim.Answers.Page;
 using TwoLayerChainSim.Commands.Plan.Advice;
+using TwoLayerChainSim.Commands.Plan.Answer.Figures;
 using TwoLayerChainSim.Commands.Plan.Questions;
 using TwoLayerChainSim.Commands.Plan.Results;
 using TwoLayerChainSim.Commands.Plan.Search;

@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Answers.Findings;
 using TwoLayerChainSim.Answers.Formatting;
 using TwoLayerChainSim.Answers.Page;
+using TwoLayerChainSim.Commands.Plan.Answer.Figures;
 using TwoLayerChainSim.Commands.Plan.Questions;
 using TwoLayerChainSim.Commands.Plan.Search;
 using TwoLayerChainSim.Studies.Tables;

@@ -182,7 +182,13 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
 
         if (Plan.ModelSizeBits > 0)
         {
-            layers.Imply("plan.model-size", Flag.Parameters.Key, Question.CountParameters(Plan.ModelSizeBits));
+            var parameters = Question.CountParameters(Plan.ModelSizeBits);
+            if (SizeValues.ScaleOperations(World.Learning, parameters) is { } operations)
+            {
+                layers.Imply("plan.model-size", SizeValues.OperationsKey, operations);
+            }
+
+            layers.Imply("plan.model-size", Flag.Parameters.Key, parameters);
         }
         else if (Draft.IsSet(Flag.Parameters.Key))
         {

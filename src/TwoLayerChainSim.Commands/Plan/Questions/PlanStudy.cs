@@ -3,7 +3,6 @@ using TwoLayerChainSim.Commands.Plan.Search;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.World;
 using TwoLayerChainSim.Scenarios.Files.Inputs;
-using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Settings;
 using TwoLayerChainSim.Studies.Grids.Forecasts;

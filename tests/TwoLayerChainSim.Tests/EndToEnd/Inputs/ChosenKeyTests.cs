@@ -148,7 +148,7 @@ public class ChosenKeyTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void A_robust_design_keeps_its_name_with_other_voters()
     {
-        var folder = Ask($"run {Timed} --devices 12 --variant Mine:scheme=two-layer-robust,voters=all");
+        var folder = Ask($"run {Timed} --devices 12 --designs two-layer-robust --voters all");
 
         Assert.Contains("An episode of two-layer robust", File.ReadAllText(Path.Combine(folder, "report.html")));
     }

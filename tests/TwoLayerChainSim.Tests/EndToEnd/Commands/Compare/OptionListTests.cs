@@ -125,7 +125,7 @@ public class OptionListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var reply = Ask($"compare --variant A:~sites=4 --variant B:~sites=5 --devices 16,32 {Timed} --verbose");
 
-        Assert.Contains("With 32 to 35 devices instead of 16 to 20", reply.Text);
+        Assert.Contains("With 32 devices instead of 16,", reply.Text);
     }
 
     [Fact]
@@ -178,7 +178,7 @@ public class OptionListTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var oneSize = CommandReply.Ask("compare --sites 5", scratch.NewFolder(), file);
         var moreDevices = CommandReply.Ask("compare --devices 32", scratch.NewFolder(), file);
 
-        Assert.Contains("5 sites × 4 devices", oneSize.Text);
+        Assert.Contains("5 sites and 16 devices", oneSize.Text);
         Assert.Contains("4 to 8 sites × 4 to 8 devices", moreDevices.Text);
     }
 

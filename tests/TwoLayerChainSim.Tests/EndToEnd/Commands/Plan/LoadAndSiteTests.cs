@@ -71,7 +71,7 @@ public class LoadAndSiteTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     /// <summary>Only 3 shards are fast enough on 12 sites, and the steps of the search have 1, 2 and 4.</summary>
     [Theory]
-    [InlineData("", "12 sites × 4 devices in 3 shards")]
+    [InlineData("", "12 sites and 40 devices in 3 shards")]
     [InlineData(" --shards 1,2,4", "16 sites × 3 devices in 4 shards")]
     public void Any_number_of_shards_is_tried_unless_they_are_listed(string list, string advice)
     {
@@ -106,10 +106,10 @@ public class LoadAndSiteTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("--compromised 2", "7 sites in 1 shard .* 7 sites × 6 devices")]
-    [InlineData("--shards 3", "12 sites × 4 devices in 3 shards")]
-    [InlineData("--transactions 5000", "12 sites × 4 devices in 3 shards")]
-    [InlineData("--crashed 2", "7 sites in 1 shard .* 7 sites × 6 devices")]
+    [InlineData("--compromised 2", "7 sites in 1 shard .* 7 sites and 40 devices")]
+    [InlineData("--shards 3", "12 sites and 40 devices in 3 shards")]
+    [InlineData("--transactions 5000", "12 sites and 40 devices in 3 shards")]
+    [InlineData("--crashed 2", "7 sites in 1 shard .* 7 sites and 40 devices")]
     [InlineData("--tasks 2", "4 sites in 1 shard .* 4 sites and 40 devices in 2 tasks")]
     [InlineData("--designs central", "1 site × 40 devices")]
     public void The_sites_also_suffice_for_the_other_options(string options, string advice) =>

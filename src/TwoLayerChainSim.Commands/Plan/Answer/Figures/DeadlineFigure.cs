@@ -3,7 +3,7 @@ using TwoLayerChainSim.Commands.Plan.Questions;
 using TwoLayerChainSim.Commands.Plan.Search;
 using TwoLayerChainSim.Model;
 
-namespace TwoLayerChainSim.Commands.Plan.Answer;
+namespace TwoLayerChainSim.Commands.Plan.Answer.Figures;
 
 /// <summary>One way to run an operator's system, such as "as planned" or "4-bit updates", with its runs.</summary>
 /// <param name="Label">Its words in the figure, which has little room.</param>

@@ -4,7 +4,7 @@ using TwoLayerChainSim.Commands.Plan.Questions;
 using TwoLayerChainSim.Commands.Plan.Search;
 using TwoLayerChainSim.Commands.Sweep.Answer;
 
-namespace TwoLayerChainSim.Commands.Plan.Answer;
+namespace TwoLayerChainSim.Commands.Plan.Answer.Figures;
 
 /// <summary>
 /// The figures of the command <c>plan</c>: delay and throughput of the candidate deployments, utilisation of their

@@ -1,7 +1,7 @@
 using TwoLayerChainSim.Commands.Plan.Questions;
 using TwoLayerChainSim.Commands.Plan.Search;
 
-namespace TwoLayerChainSim.Commands.Plan.Answer;
+namespace TwoLayerChainSim.Commands.Plan.Answer.Figures;
 
 /// <summary>The chart of a <see cref="SurveyDecision"/>: delay and risk against the number of shards.</summary>
 internal static class ShardFigure
