@@ -11,12 +11,12 @@ internal sealed class CompareCommand(Terminal terminal, Interruption interruptio
 {
     private static readonly Option<bool> Assumptions = new("--assumptions")
     {
-        Description = "Try the plausible alternatives to every setting, and report those that change the winner",
+        Description = "Find the other settings that would change the winner",
     };
 
     private static readonly Option<bool> Ablation = new(CompareRouter.AblationOption)
     {
-        Description = "Say which keys of your variant give its gain, and whether a rival catches up with them",
+        Description = "Say which keys of your variant give its gain",
     };
 
     private readonly MetricOption _metric = new(MetricOption.OpensAnswer);
