@@ -71,7 +71,7 @@ public class LoadAndSiteTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     /// <summary>Only 3 shards are fast enough on 12 sites, and the steps of the search have 1, 2 and 4.</summary>
     [Theory]
-    [InlineData("", "12 sites and 40 devices in 3 shards")]
+    [InlineData("", "12 sites × 4 devices in 3 shards")]
     [InlineData(" --shards 1,2,4", "16 sites × 3 devices in 4 shards")]
     public void Any_number_of_shards_is_tried_unless_they_are_listed(string list, string advice)
     {
