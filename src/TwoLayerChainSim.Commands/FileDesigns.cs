@@ -71,6 +71,19 @@ internal static class FileDesigns
             : change with { Stated = draft[change.Key.Path].Stated, Overlay = Overlay.Implied }));
     }
 
+    /// <summary>Warns of each typed option that a flag of the only variant has replaced.</summary>
+    public static void WarnOfReplacedOptions(Question typed, Question completed, DiagnosticList diagnostics)
+    {
+        var warnings =
+            from option in typed.Flags
+            from flag in completed.FlagSources.Keys
+            where flag.Key == option.Key.Key && completed.Flags.GetValueOrDefault(option.Key) != option.Value
+            let problem = $"has no effect, because the variant has {flag.Name}={completed.Flags[flag]}; change the "
+                + $"variant, or take another design with {Flag.Designs.Option}"
+            select new ScenarioDiagnostic(Severity.Warning, new(option.Key.Option), Key: "", problem);
+        warnings.ToList().ForEach(diagnostics.Add);
+    }
+
     /// <summary>Turns the values of a variant's flags into overlays, so that no file gives them to a rival.</summary>
     /// <param name="deployment">The scenario before the flags.</param>
     public static void KeepFlagsInVariant(ScenarioLayers layers, IEnumerable<Flag> flags, ResolvedScenario deployment)

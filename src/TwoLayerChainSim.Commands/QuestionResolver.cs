@@ -50,6 +50,7 @@ internal sealed class QuestionResolver
         question = terms.Plans ? PlanFlags.MoveToKeys(question) : question;
 
         var layers = Open(question, text, diagnostics);
+        FileDesigns.WarnOfReplacedOptions(typed, asked, diagnostics);
         var resolver = new QuestionResolver(question, terms, layers);
         if (!diagnostics.HasErrors && resolver.ApplyOptions(lists, asked.Attacks))
         {

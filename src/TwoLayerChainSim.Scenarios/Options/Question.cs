@@ -199,11 +199,6 @@ internal sealed partial record Question
             var flag = Flag.Find(name)!;
             var source = place == flag.Option ? place : $"{place}: '{variant!.Parent ?? variant.Family}': {name}";
             new Question().With(flag, text).RequireOneValue(flag, new(source));
-            if (Flags.Any(typed => typed.Key.Key == flag.Key && (typed.Key, typed.Value) != (flag, text)))
-            {
-                throw new InputException($"{flag.Option}: the variant '{variant!.Name}' has {name}={text}; change the "
-                    + $"variant, or take another design with {Flag.Designs.Option}");
-            }
             question = question.With(flag, text) with { FlagSources = question.FlagSources.SetItem(flag, source) };
         }
 

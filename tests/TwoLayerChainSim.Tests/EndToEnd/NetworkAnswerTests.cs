@@ -21,7 +21,8 @@ public class NetworkAnswerTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData($"{Plan} --deadline 80s", "or D2D), no option is fast enough", "--environment public-5g")]
     [InlineData($"run {Timed} --verbose", "Gbit/s per site", "--set delays=stated")]
     [InlineData($"run {Timed} --verbose", "cells with multicast; D2D unused", "--environment public-lte")]
-    [InlineData($"run {Timed} {LargeModel} --environment wide-area", "114 Mbit/s", "--set backbone.tcp-window=4MiB")]
+    [InlineData(
+        $"run {Timed} {LargeModel} --environment wide-area --sites 5", "114 Mbit/s", "--set backbone.tcp-window=4MiB")]
     public void A_statement_appears_until_the_user_decides(string command, string statement, string decision)
     {
         Assert.Contains(statement, Ask(command));

@@ -35,9 +35,9 @@ public class OwnDesignLawTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
-    public void An_option_that_the_variant_would_replace_is_refused() => Assert.Contains(
-        "--shards: the variant 'Aa' has shards=2",
-        Ask("plan --shards 1,2", Save("compare.variants: {Aa: {shards: 2}}")).Cause);
+    public void An_option_that_the_variant_replaces_is_named() => Assert.Contains(
+        "has no effect, because the variant has shards=2",
+        Ask("plan --shards 1,2 --quick", Save("compare.variants: {Aa: {shards: 2}}")).Accepted.Error);
 
     [Fact]
     public void A_planned_size_keeps_the_work_per_parameter()

@@ -29,6 +29,12 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
                 return $"{full} {DescribeLargestModel()}".TrimEnd();
             }
 
+            // No shorter form says that the miss is only the worse case.
+            if (_state.Candidates.Any(row => row.HasOpenDoubt))
+            {
+                return $"{full} {ways}";
+            }
+
             var brief = DescribeOutcome(_design.Name, isBrief: true);
             string[] outcomes = [full, brief, OutagePrefix + ShortestOutcome, ShortestOutcome];
             return ChooseFitting([.. outcomes.Select(outcome => $"{Phrases.Capitalise(outcome)} {ways}")]);

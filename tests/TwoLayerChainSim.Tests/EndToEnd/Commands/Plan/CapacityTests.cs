@@ -146,7 +146,7 @@ public class CapacityTests(TinyStudy scratch, ITestOutputHelper output) : IClass
     [InlineData($"{Lte} --deadline 80s --devices 80 --quick", 4, @"misses .* only [23]\d devices \(estimated\)")]
     [InlineData($"{Lte} --deadline 1s --quick", 4, @"^No number of devices was found to fit, .* only 4\.")]
     [InlineData($"{Lte} --deadline 80s --attackers 2", 2, "give a share")]
-    [InlineData(Lte, 2, "or a deadline for which it finds the most")]
+    [InlineData(Lte, 0, "^Use 1 shard")]
     [InlineData($"{Lte} --devices 80 --verbose", 0, "Bottleneck: the downlink")]
     [InlineData($"{Eight} --backhaul 1Mbit/s --verbose", 0,
         "Bottleneck: the links .* With 10 Mbit/s between sites, 1 shard")]

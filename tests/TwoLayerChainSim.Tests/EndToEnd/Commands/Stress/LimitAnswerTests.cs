@@ -41,13 +41,13 @@ public class LimitAnswerTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Fact]
     public void A_model_that_holds_does_not_hide_the_broken_runs_of_a_local_chain()
     {
-        var (text, folder) = Ask("--designs two-layer-robust --attackers 1");
+        var (text, folder) = Ask("--designs two-layer-robust --attackers 2 --set attacks.sybil-identities=1");
 
         Assert.Equal(
             [("model", "", "0"), ("ledger", "", "1")],
             ResultFolderCheck.Rows(Path.Combine(folder, "limits.csv"))
                 .Select(row => (row["target"], row["breaks_at"], row["uncertain"])));
-        Assert.Matches(@"^Two-layer robust survives 1 malicious device in most runs\. .* holds\? ", text);
+        Assert.Matches(@"^Two-layer robust survives 2 malicious devices in most runs\. .* holds\? ", text);
     }
 
     [Fact]
