@@ -97,10 +97,14 @@ internal static class ComparedLists
     /// <remarks>The curves by devices give every site the same number.</remarks>
     private static bool HaveEqualSites(ResolvedScenario draft, int[] totals)
     {
-        var designs = draft.Settings.Compare.Variants.Select(variant => FlagAxes.Resolve(draft, variant, []).Scenario)
-            .Prepend(draft).OfType<ResolvedScenario>();
-        return totals.All(
-            total => designs.All(design => total % Math.Max(1, design.Settings.World.CellsOfAllTasks) == 0));
+        if (totals.Length == 0)
+        {
+            return true;
+        }
+
+        return draft.Settings.Compare.Variants.Select(variant => FlagAxes.Resolve(draft, variant, []).Scenario)
+            .Prepend(draft).OfType<ResolvedScenario>()
+            .All(design => totals.All(total => total % Math.Max(1, design.Settings.World.CellsOfAllTasks) == 0));
     }
 
     /// <summary>Adds the scenario's own load to an axis from 0 to another load.</summary>

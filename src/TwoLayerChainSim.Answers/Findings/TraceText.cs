@@ -89,7 +89,7 @@ internal static class TraceText
             facts.Add($"online {Percent(traces.OnlineShare)} of the time");
         }
 
-        var source = GetOwners(traces, worlds[0]) switch
+        var source = worlds[0].GetOwnersOf(traces) switch
         {
             TraceOwners.ListedDevices or TraceOwners.TableDevices =>
                 $"Each device replays its own trace of {traces.FileName}",
@@ -101,9 +101,6 @@ internal static class TraceText
         return facts.Count == 0 ? $"{source}." : $"{source}: {string.Join("; ", facts)}.";
     }
 
-    private static TraceOwners GetOwners(DeviceTraces? traces, WorldOptions world) =>
-        traces?.ByLine is null ? world.TraceOwners : TraceOwners.ListedDevices;
-
     private static string DescribeWait(SlowTransfer transfer, ScenarioSettings settings, double deadlineSeconds)
     {
         var world = settings.World;
@@ -114,7 +111,7 @@ internal static class TraceText
             { WentOffline: true } => "which was offline at rate 0",
             _ => $"whose {link} was at rate 0",
         };
-        var isOwn = GetOwners(world.MeasuredRates, world) is TraceOwners.ListedDevices or TraceOwners.TableDevices;
+        var isOwn = world.GetOwnersOf(world.MeasuredRates) is TraceOwners.ListedDevices or TraceOwners.TableDevices;
         var device = isOwn ? "device" : "a device with trace";
         var wait = $"An episode waited {Format(transfer.Seconds, "s")} for {device} {UserText.Quote(transfer.Trace)}, "
             + $"{cause}.";

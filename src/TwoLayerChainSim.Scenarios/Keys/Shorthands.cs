@@ -15,7 +15,7 @@ internal static class Shorthands
     public static ImmutableArray<string> Keys { get; } = [Devices, Attackers, Attack, Compromised, Crashed];
 
     /// <summary>The pairs of keys that say the same in two ways. Setting one removes an earlier other.</summary>
-    public static ImmutableArray<(string Shorthand, string Key)> Twins { get; } =
+    private static readonly (string Shorthand, string Key)[] Twins =
         [(Devices, "network.devices-per-mec"), (Attackers, "attacks.malicious-fraction")];
 
     /// <summary>The shorthands for several keys. One such key, if set later, changes only its own part.</summary>

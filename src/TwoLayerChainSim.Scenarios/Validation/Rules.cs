@@ -52,8 +52,6 @@ internal abstract class Rules(ResolvedScenario scenario, IReadOnlySet<string> fa
     /// <inheritdoc cref="ResolvedValue.IsSet"/>
     protected bool IsSet(string key) => scenario.IsSet(key);
 
-    protected bool IsStated(string key) => scenario[key].Stated is not null;
-
     /// <summary>Returns the numeric value of a key in SI units.</summary>
     protected double Number(string key) => scenario[key].Value.Number;
 

@@ -42,7 +42,7 @@ internal sealed record TrialPoint(
             committee,
             MisbehaviourCatalog.OfTrials.Single(entry => entry.Verb == stress.Misbehaviours[0]),
             stress.ByzantineMecNodes[0],
-            Rounding.Nearest(stress.MaliciousDevices[0] / 100.0 * TrialDraw.CountDevices(world, world.MecNodes)),
+            Rounding.Nearest(stress.MaliciousDevices[0] / 100.0 * world.CountDevicesOfFirst(world.MecNodes)),
             stress.Trials);
     }
 }

@@ -103,7 +103,7 @@ internal static partial class PlanWords
 
     /// <summary>Returns a phrase such as "2 sites down"; null if the question names no outages.</summary>
     public static string? NameOutage(PlanStudy study) =>
-        study.Scenario.Settings.Plan.Outages > 0 ? PlanVariation.Outage(study.Scenario).Words : null;
+        study.HasOutages ? PlanVariation.Outage(study.Scenario).Words : null;
 
     /// <summary>Returns the end of a headline's claim; empty without outages. Its table has their number.</summary>
     public static string NameDespiteOutage(PlanStudy study) => study.Scenario.Settings.Plan.Outages switch

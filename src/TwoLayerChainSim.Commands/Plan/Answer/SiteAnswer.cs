@@ -13,7 +13,6 @@ namespace TwoLayerChainSim.Commands.Plan.Answer;
 internal sealed class SiteAnswer(PlanStudy study, PlanState state, PlanCandidate chosen)
 {
     private const string Name = "delay-by-sites";
-    private const string CloseCall = PlanWords.CloseCall;
     private const int MaxRows = 3;
 
     /// <summary>For each number of sites that ran, the chosen candidate or else the fastest.</summary>
@@ -123,9 +122,9 @@ internal sealed class SiteAnswer(PlanStudy study, PlanState state, PlanCandidate
     {
         _ when row.Key == chosen.Key => "use",
         { IsOverloaded: true } => TransactionText.Overloaded,
-        _ when ListCloseCalls(state, chosen).Contains(row.Sites) => CloseCall,
+        _ when ListCloseCalls(state, chosen).Contains(row.Sites) => PlanWords.CloseCall,
         _ when study.Deadline.Measure(row.Samples) > study.Deadline.LimitSeconds => "late",
-        _ => CloseCall,
+        _ => PlanWords.CloseCall,
     };
 
     private Figure Draw()

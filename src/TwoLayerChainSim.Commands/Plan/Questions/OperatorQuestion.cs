@@ -185,15 +185,15 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
             var parameters = Question.CountParameters(Plan.ModelSizeBits);
             if (SizeValues.ScaleOperations(World.Learning, parameters) is { } operations)
             {
-                layers.Imply("plan.model-size", SizeValues.OperationsKey, operations);
+                layers.Imply(SizeValues.PlannedModelKey, SizeValues.OperationsKey, operations);
             }
 
-            layers.Imply("plan.model-size", Flag.Parameters.Key, parameters);
+            layers.Imply(SizeValues.PlannedModelKey, Flag.Parameters.Key, parameters);
         }
         else if (Draft.IsSet(Flag.Parameters.Key))
         {
             var bits = ChainOptions.ModelBits(World.Learning.Parameters);
-            layers.Imply(Flag.Parameters.Key, "plan.model-size", $"{bits} bit");
+            layers.Imply(Flag.Parameters.Key, SizeValues.PlannedModelKey, $"{bits} bit");
         }
     }
 

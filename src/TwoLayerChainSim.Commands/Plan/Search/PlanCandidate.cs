@@ -98,8 +98,8 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
 
     /// <summary>True if a long test has neither confirmed nor refuted the candidate.</summary>
     public bool IsCloseCall =>
-        Verdict == PlanVerdict.Open && !HasFailed && Trial is { Runs: >= PlanSearch.MinRunsOfCloseCall }
-        && Trial.Bets.Any(bet => bet.Mean < 1);
+        Verdict == PlanVerdict.Open && !HasFailed
+        && Trial is { Runs: >= PlanSearch.MinRunsOfCloseCall, HasMissed: true };
 
     /// <summary>Whether the runs so far meet every target on average.</summary>
     public bool LooksGood { get; init; }

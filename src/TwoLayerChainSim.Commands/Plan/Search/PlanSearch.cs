@@ -211,8 +211,7 @@ internal sealed class PlanSearch(
 
         // A trial is too close to call if it would need, in total, over half of the remaining budget. No other
         // candidate passes sooner than one whose scores are all perfect.
-        var hasMissed = trial.Bets.Any(bet => bet.Mean < 1);
-        var isTooClose = trial.Meets is null && hasMissed && trial.Runs >= _runsBeforeSkipping
+        var isTooClose = trial.Meets is null && trial.HasMissed && trial.Runs >= _runsBeforeSkipping
             && trial.RunsToGo() + trial.Runs > (budget - Spent) / 2.0;
         if (!isTooClose)
         {

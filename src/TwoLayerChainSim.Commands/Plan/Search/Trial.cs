@@ -14,6 +14,9 @@ internal sealed class Trial(ImmutableArray<SequentialMeanTest> bets, double leve
     /// <summary>The number of runs added so far.</summary>
     public int Runs => bets[0].Scores; // Scores counts a test's scores, and each run adds one.
 
+    /// <summary>Whether any run so far has scored less than perfectly on a target.</summary>
+    public bool HasMissed => bets.Any(bet => bet.Mean < 1);
+
     /// <summary>Whether the candidate meets all targets; null while this is undecided.</summary>
     public bool? Meets { get; private set; }
 

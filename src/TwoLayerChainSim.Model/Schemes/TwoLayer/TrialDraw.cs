@@ -19,16 +19,12 @@ internal sealed class TrialDraw
     {
         _rankOfMec = DrawPermutation(options.MecNodes, streams.Stream("stress-byzantine-mec-nodes"));
         _rankOfDevice =
-            DrawPermutation(CountDevices(options, options.MecNodes), streams.Stream("stress-malicious-devices"));
+            DrawPermutation(options.CountDevicesOfFirst(options.MecNodes), streams.Stream("stress-malicious-devices"));
         Shard = [.. DrawPermutation(options.MecNodes, streams.Stream("stress-shard")).Take(options.ShardSize).Order()];
     }
 
     /// <summary>The MEC nodes of the trial's shard, in ascending order.</summary>
     public ImmutableArray<int> Shard { get; }
-
-    /// <summary>Counts the devices that one task has in the first cells.</summary>
-    public static int CountDevices(WorldOptions options, int cells) =>
-        (cells * options.DevicesPerMec) - (int)((long)cells * options.MissingDevices / options.CellsOfAllTasks);
 
     /// <summary>True when a MEC node is among the <paramref name="count"/> Byzantine ones.</summary>
     public bool IsByzantineMec(int mec, int count) => _rankOfMec[mec] < count;

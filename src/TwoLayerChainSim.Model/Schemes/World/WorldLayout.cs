@@ -34,7 +34,6 @@ internal static class WorldLayout
     }
 
     /// <summary>Returns the devices that are drawn in each cell. Each task in a cell has its own there.</summary>
-    /// <remarks>The devices that a total lacks are missing at even intervals, so areas also differ by one.</remarks>
     public static int[] CountDevicesByCell(WorldOptions options, RandomStreams streams)
     {
         if (TableOwners.CountDevices(options, streams) is { } ofTable)
@@ -42,13 +41,11 @@ internal static class WorldLayout
             return ofTable;
         }
 
-        var (missing, groups) = (options.MissingDevices, Math.Max(1, options.CellsOfAllTasks));
-        int CountInFirst(long count) => (int)((count * options.DevicesPerMec) - (count * missing / groups));
         var devices = new int[options.MecNodes];
         var earlier = 0;
         foreach (var (cell, tasks) in FederatedTask.TasksOfCells(options).Index())
         {
-            devices[cell] = CountInFirst(earlier + tasks.Length) - CountInFirst(earlier);
+            devices[cell] = options.CountDevicesOfFirst(earlier + tasks.Length) - options.CountDevicesOfFirst(earlier);
             earlier += tasks.Length;
         }
 

@@ -55,6 +55,10 @@ public sealed record WorldOptions
     /// <summary>The traces whose rates replace the radio model, from either file; null for none.</summary>
     internal DeviceTraces? MeasuredRates { get; init; }
 
+    /// <summary>Traces that stand in the list of devices belong to its devices, whatever their names.</summary>
+    internal TraceOwners GetOwnersOf(DeviceTraces? traces) =>
+        traces?.ByLine is null ? TraceOwners : TraceOwners.ListedDevices;
+
     /// <summary>A cell counts once for each task that has devices in it.</summary>
     internal int CellsOfAllTasks => Tasks * CellsPerTask;
 
@@ -75,6 +79,11 @@ public sealed record WorldOptions
             return TotalDevices > 0 && missing > 0 && missing < CellsOfAllTasks ? (int)missing : 0;
         }
     }
+
+    /// <summary>Counts the devices in the first of the <see cref="CellsOfAllTasks"/>.</summary>
+    /// <remarks>The devices that a total lacks are missing at even intervals, so areas also differ by one.</remarks>
+    internal int CountDevicesOfFirst(long cells) =>
+        (int)((cells * DevicesPerMec) - (cells * MissingDevices / Math.Max(1, CellsOfAllTasks)));
 
     /// <summary>The devices of each site in a table's order, if they are exactly those it names; else null.</summary>
     internal int[]? TableDevices => CanFollowTable ? Learning.Table?.CountDevicesBySite(MecNodes, DevicesPerMec) : null;

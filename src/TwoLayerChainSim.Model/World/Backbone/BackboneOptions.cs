@@ -114,7 +114,6 @@ public sealed record BackboneOptions
         "[P] tuned or parallel connections; Linux allows one connection 4 MiB", "0 B", "100 GB", Unit = "B")]
     public long TcpWindowBits { get; init; }
 
-    // MEC node 0 is at the first place, node 1 at the second, and so on, starting over at the end of the list.
     [Setting(
         "Places from backbone.round-trips, which share the MEC nodes equally and number them in this order, so that a "
             + "shard is an area; [] uses all places in that file",

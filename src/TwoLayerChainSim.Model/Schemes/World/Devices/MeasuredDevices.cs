@@ -73,7 +73,7 @@ internal sealed class MeasuredDevices
     private static Func<Device, DeviceTrace>? MatchTraces(
         DeviceTraces traces, WorldOptions options, Topology topology, RandomStreams streams)
     {
-        switch (traces.ByLine is null ? options.TraceOwners : TraceOwners.ListedDevices)
+        switch (options.GetOwnersOf(traces))
         {
             case TraceOwners.ListedDevices:
                 return device => traces.Find(device.Listed!)!;
