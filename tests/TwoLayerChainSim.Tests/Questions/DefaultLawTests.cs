@@ -38,6 +38,18 @@ public class DefaultLawTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    public void A_table_that_is_learned_at_once_keeps_its_devices_in()
+    {
+        var run = Ask($"run --data {RandomData.LargeTable} --label fault --sites 2 --devices 8 --episodes 20");
+
+        var used = run.ReadRows("metrics.csv").Where(row => row["metric"] == "honest_used" && row["episode"] != "");
+
+        Assert.All(
+            used.GroupBy(row => row["replication"]),
+            rows => Assert.InRange(rows.Average(row => double.Parse(row["value"])), 0.8, 1));
+    }
+
+    [Fact]
     public void Honest_updates_that_are_alike_are_no_copies()
     {
         var run = Ask($"run --data {RandomData.EasyTable} --label fault --sites 1 --devices 4 --episodes 1");

@@ -34,6 +34,13 @@ internal static class RandomData
         return $"{(heat > load ? 1 : 0)},{heat:0.000},{load:0.000}";
     });
 
+    /// <summary>A large table of two noisy columns, which a model learns in its first episode.</summary>
+    public static string LargeTable { get; } = Write("large.csv", "fault,heat,load", rows: 8000, drawRow: random =>
+    {
+        var fault = RandomQuestion.Pick(random, 0, 1);
+        return $"{fault},{fault + (3 * random.NextDouble()):0.000},{fault + (2 * random.NextDouble()):0.000}";
+    });
+
     private static string CreateFolder()
     {
         var folder = Directory.CreateTempSubdirectory("tlc-data-");
@@ -52,10 +59,10 @@ internal static class RandomData
         return string.Join(',', values.Prepend(label));
     }
 
-    private static string Write(string name, string headings, Func<RandomStream, string> drawRow)
+    private static string Write(string name, string headings, Func<RandomStream, string> drawRow, int rows = Rows)
     {
         var (path, random) = (Path.Combine(Folder, name), new RandomStreams(1, 0).Stream(name));
-        File.WriteAllLines(path, Enumerable.Range(0, Rows).Select(_ => drawRow(random)).Prepend(headings));
+        File.WriteAllLines(path, Enumerable.Range(0, rows).Select(_ => drawRow(random)).Prepend(headings));
         return path;
     }
 }

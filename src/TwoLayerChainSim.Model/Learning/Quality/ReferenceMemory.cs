@@ -15,6 +15,12 @@ internal sealed class ReferenceMemory(double weight, DeviceIds ids, int firstEpi
     /// <summary>The first episodes, in which histories only grow. Label flippers would earn credit in them.</summary>
     public const int WaitingEpisodes = 3;
 
+    /// <summary>The first episodes, in which an update that has shrunk inherits the verdict on the first one.</summary>
+    private const int EarlyEpisodes = 5;
+
+    /// <summary>The share of the first update's length below which the model fits the device's data.</summary>
+    private const double ConvergedLength = 0.5;
+
     private const double LearningRate = 0.5;
 
     private readonly Dictionary<int, History> _historyByDevice = [];
@@ -27,7 +33,10 @@ internal sealed class ReferenceMemory(double weight, DeviceIds ids, int firstEpi
     {
         var delta = update.Delta.Span;
         var history = FindHistory(update.Device)
-            ?? (_historyByDevice[update.Device] = new History(ids[update.Device], new float[delta.Length]));
+            ?? (_historyByDevice[update.Device] = new History(ids[update.Device], new float[delta.Length])
+            {
+                First = (norm, cosine),
+            });
         if (history.Episode == episode)
         {
             return history.Credit;
@@ -35,6 +44,12 @@ internal sealed class ReferenceMemory(double weight, DeviceIds ids, int firstEpi
 
         history.Episode = episode;
         history.Credit = GetScale(history, episode) * PortableMath.Dot(delta, history.Sum) / norm;
+        if (episode < firstEpisode + EarlyEpisodes && norm < ConvergedLength * history.First.Norm)
+        {
+            // A model that converges at once leaves no clear verdict on the direction that updates take afterwards.
+            history.Credit = Math.Clamp(history.Credit + (weight * history.First.Cosine), -weight, weight);
+        }
+
         var step = LearningRate * (cosine + history.Credit) / norm;
         for (var i = 0; i < delta.Length; i++)
         {
@@ -69,6 +84,9 @@ internal sealed class ReferenceMemory(double weight, DeviceIds ids, int firstEpi
     /// <param name="Sum">The sum of the identity's unit updates, each weighted by its score.</param>
     private sealed record History(int Identity, float[] Sum)
     {
+        /// <summary>The length of the first update, and its cosine to the reference.</summary>
+        public required (double Norm, double Cosine) First { get; init; }
+
         /// <summary>The episode of the latest update.</summary>
         public int? Episode { get; set; }
 

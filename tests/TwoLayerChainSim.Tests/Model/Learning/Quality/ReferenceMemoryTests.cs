@@ -33,6 +33,21 @@ public class ReferenceMemoryTests
         Assert.Equal(passes, Judge(episode, sign * -0.1f, sign * 0.995f) == RejectionGround.None);
     }
 
+    /// <summary>The second update is at a right angle to the first, so only the first verdict can decide.</summary>
+    [Theory]
+    [InlineData(2, 0.4f, 1, true)]
+    [InlineData(5, 0.4f, 1, true)]
+    [InlineData(6, 0.4f, 1, false)]
+    [InlineData(2, 0.6f, 1, false)]
+    [InlineData(2, 0.4f, -1, false)]
+    public void An_early_update_that_has_shrunk_inherits_the_first_verdict(
+        int episode, float length, int sign, bool passes)
+    {
+        Judge(episode: 1, sign * 0.8f, sign * 0.6f);
+
+        Assert.Equal(passes, Judge(episode, sign * length * -0.6f, sign * length * 0.8f) == RejectionGround.None);
+    }
+
     [Fact]
     public void An_update_counts_by_its_score_and_once_in_an_episode()
     {
