@@ -43,7 +43,7 @@ internal static class AutoKeys
         "scheme", "episodes", ScenarioSettings.ReplicationsKey, "learning.mode", "learning.model", "consensus.patience",
         "gmuc.chains", "gmuc.shared-sending", "load.task-cells", CompareSettings.DesignsKey,
         "compare.accuracy-schemes", "compare.delay-schemes", CompareSettings.SizesKey, "compare.delay-episodes",
-        "compare.delay-replications", CompareSettings.TargetsKey, "compare.what-if", "plan.runs",
+        "compare.delay-replications", CompareSettings.TargetsKey, "compare.what-if",
         "plan.byzantine-mec-nodes", StressSettings.SchemesKey, "stress.malicious-devices", "stress.replications",
     ];
 

@@ -3,6 +3,7 @@ using TwoLayerChainSim.Commands.Plan.Search;
 using TwoLayerChainSim.Engine.Numerics;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
 using TwoLayerChainSim.Scenarios.Files.Inputs;
+using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Resolving;
 using static System.FormattableString;
@@ -87,18 +88,26 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
         ModelName, [.. ListWholeNumbers(start: maxFactor * Parameters, end: Parameters).Select(CreateModelStep)]);
 
     /// <summary>Creates the lever of up to four times as many devices.</summary>
-    public PlanLever CreateMoreDevices() =>
-        CreateDevices(CrowdedSites.LimitDevices(scenario, 4 * _world.DevicesPerMec), above: _world.DevicesPerMec);
+    public PlanLever CreateMoreDevices() => CreateDevices(
+        most: _world.CellsOfAllTasks * CrowdedSites.LimitDevices(scenario, 4 * _world.DevicesPerMec),
+        above: _world.DeviceCount);
 
-    /// <summary>Creates a lever of devices per site and task. It has no steps for a list of devices.</summary>
+    /// <summary>Creates a lever of the total of devices. It has no steps for a list of devices.</summary>
+    /// <remarks>
+    /// Equal sites serve the most devices for their delay, so they are always steps. With few devices each, they lie
+    /// far apart, and round totals fill the gaps.
+    /// </remarks>
     public PlanLever CreateDevices(int most, int above)
     {
-        var counts = _world.DeviceFile is null && most > above ? ListWholeNumbers(start: most, end: above) : [];
-        return new PlanLever(DevicesName, [.. counts.Select(CreateDeviceStep)]);
+        var cells = _world.CellsOfAllTasks;
+        var equal = ListWholeNumbers(start: most, end: 0).Select(perCell => perCell * cells);
+        var between = ListWholeNumbers(start: (double)RoundDigits[0] * cells, end: cells);
+        var totals = equal.Union(between).Where(total => total > above && total <= most && _world.DeviceFile is null);
+        return new PlanLever(DevicesName, [.. totals.OrderDescending().Select(CreateDeviceStep)]);
     }
 
-    public PlanVariation CreateDeviceStep(double perCell) => CreateStep(
-        Flag.Devices.Key, perCell, Invariant($"{perCell * _world.CellsOfAllTasks:N0} devices"));
+    public static PlanVariation CreateDeviceStep(double total) =>
+        CreateStep(Shorthands.Devices, total, Invariant($"{total:N0} devices"));
 
     /// <summary>Lists the improvements of the operator's network.</summary>
     public IEnumerable<PlanLever> ListUpgrades() => _world.IsWired

@@ -182,7 +182,7 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
     }
 
     private CapacitySearch CreateSearchForFewerDevices() =>
-        new(study, runs, maxPerCell: study.Scenario.Settings.World.DevicesPerMec - 1);
+        new(study, runs, most: study.Scenario.Settings.World.DeviceCount - 1);
 
     private PlanSensitivity CreateSensitivity(PlanCandidate chosen, bool isRough = false) =>
         new(study.ScenarioOf(chosen), Deadline, chosen, runs) { IsRough = isRough };

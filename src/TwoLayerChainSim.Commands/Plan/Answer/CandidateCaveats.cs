@@ -7,8 +7,10 @@ namespace TwoLayerChainSim.Commands.Plan.Answer;
 /// <summary>The sentences that cast doubt on one candidate of a plan.</summary>
 internal static class CandidateCaveats
 {
+    private const int MaxAdvisedRuns = 100_000;
+
     /// <summary>Says why a candidate has no verdict.</summary>
-    public static string DescribeOpen(PlanCandidate candidate, string name, IEnumerable<PlanTarget> targets)
+    public static string DescribeOpen(PlanCandidate candidate, string name, PlanStudy study)
     {
         if (candidate.HasFailed || candidate.Trial is not { Runs: > 0 } trial)
         {
@@ -22,10 +24,11 @@ internal static class CandidateCaveats
         }
 
         // Report the target that is furthest from being met, and a neutral estimate of the runs that a verdict needs.
-        var (_, target) = trial.Bets.Zip(targets).MinBy(pair => pair.First.Mean / pair.First.RequiredMean);
+        var (_, target) = trial.Bets.Zip(study.Targets).MinBy(pair => pair.First.Mean / pair.First.RequiredMean);
         var more = trial.RunsToGo(isHopeful: false);
-        var advice = double.IsFinite(more)
-            ? Invariant($"about {Math.Max(2, more):N0} more runs would settle it (plan.runs)")
+        var limit = study.Scenario.Settings.Plan.Runs + (PlanSearch.RunsPerSideRun * Math.Max(PlanSearch.Batch, more));
+        var advice = limit <= MaxAdvisedRuns
+            ? Invariant($"--set plan.runs={100 * Math.Ceiling(limit / 100):0} would probably settle it")
             : "too close to call; relax the target a little, or take a more expensive option";
         return $"Undecided: the runs cannot tell whether {name} meets '{target.Text}': {advice}.";
     }

@@ -44,6 +44,8 @@ internal sealed class CapacityAnswer : PlanAnswer
     /// <summary>True if no larger number ran, because of a limit of the search, the simulator or the data.</summary>
     private bool IsLowerBound => _capacity.IsAtLimit || _capacity.Curve.LastOrDefault().Devices == Devices;
 
+    private bool IsNextStepClose => _capacity.Curve.Any(point => Advise(point.Devices, point.Samples) == CloseCall);
+
     private string Outage => NameOutage(Study) is { } outage ? $" and {outage}" : string.Empty;
 
     private string Title => $"Episodes{(_deadline.Task is { } task ? $" of task {task}" : "")} by number of devices, "
@@ -142,7 +144,8 @@ internal sealed class CapacityAnswer : PlanAnswer
         // With an outage, the shards would be a fourth number. The table names them.
         var condition = NameOutage(Study) is { } outage && IsAboutShards(_best) ? outage : Names(_best) + Outage;
         var (opening, doubt) = (Phrases.Capitalise(claim), IsConfirmed ? string.Empty : Likely);
-        return ChooseFitting($"{opening} with {condition}{doubt}.", $"{opening}{doubt}.");
+        var more = IsConfirmed && IsNextStepClose ? " More are too close to tell." : string.Empty;
+        return ChooseFitting($"{opening} with {condition}{doubt}.{more}", $"{opening}{doubt}.{more}");
     }
 
     /// <summary>Explains a search that ended early because all devices vote; otherwise empty.</summary>

@@ -59,10 +59,10 @@ internal sealed class SearchFindings(PlanStudy study, PlanResult result)
         var explained = _state.Open
             .Where(candidate => candidate.HasFailed || (!_state.IsInterrupted && doubtful.Contains(candidate)))
             .Take(MaxSentences)
-            .Select(candidate => DescribeOpen(candidate, Names(candidate), study.Targets));
+            .Select(candidate => DescribeOpen(candidate, Names(candidate), study));
         findings.AddRange(StudyFinding.From("refused-candidate", Importance.Detail, DescribeRefused()));
         findings.AddRange(Caveat.From(CaveatKind.OpenCandidate, explained));
-        var close = _state.CloseCalls.Take(MaxSentences).Select(row => DescribeOpen(row, Names(row), study.Targets));
+        var close = _state.CloseCalls.Take(MaxSentences).Select(row => DescribeOpen(row, Names(row), study));
         findings.AddRange(StudyFinding.From("refused-candidate", Importance.Detail, close));
         return [.. findings, .. _common.ListKnown()];
     }

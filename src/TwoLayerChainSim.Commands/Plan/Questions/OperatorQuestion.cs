@@ -129,10 +129,7 @@ internal sealed class OperatorQuestion(Question question, ScenarioLayers layers)
 
         _flags.RequireValidValues();
         PlanAssumptions.Apply(layers);
-        var seeksSize = PlanAssumptions.SeeksCapacity(Draft) || PlanAssumptions.SeeksSites(Draft);
-        var seeksBackhaul = PlanStudy.IsVaried(Draft, PlanFlags.BackhaulKey);
-        var runs = seeksSize || seeksBackhaul ? "2000" : "800";
-        layers.Choose(Origin, ("learning.mode", "timing-only"), ("plan.runs", runs));
+        layers.Choose(Origin, ("learning.mode", "timing-only"));
         if (PlanFlags.VariesBackhaul(question) && !question.Names(Flag.Shards.Key) && new PlanDesign(Draft).HasShards)
         {
             var axes = Plan.Vary.Add(ShardAxis.WriteDefault(Draft, sites));

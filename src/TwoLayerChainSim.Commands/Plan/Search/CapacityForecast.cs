@@ -18,19 +18,18 @@ internal sealed class CapacityForecast(PlanStudy study, PlanCandidate candidate)
     /// <summary>The same if the remedies are only estimated.</summary>
     private const int QuickRunsAtDouble = 50;
 
-    private readonly LeverCatalog _levers = new(study.Scenario);
-
     /// <summary>Doubles the devices until a run is late or the runner is cancelled. No run is kept.</summary>
     /// <returns>Null if even the fewest devices are late.</returns>
     public (int Runs, double Seconds)? Predict()
     {
-        var limit = CapacitySearch.CountMostPerCell(study.Scenario);
+        var limit = CapacitySearch.CountMost(study.Scenario);
+        var cells = study.Scenario.Settings.World.CellsOfAllTasks;
         PlannedRun? near = null;
-        var next = Plan(perSite: 1);
-        for (var perSite = 2; next is not null && IsOnTime(next); perSite *= 2)
+        var next = Plan(devices: cells);
+        for (var devices = 2 * cells; next is not null && IsOnTime(next); devices *= 2)
         {
             near = next;
-            next = perSite <= limit ? Plan(perSite) : null;
+            next = devices <= limit ? Plan(devices) : null;
         }
 
         if (near is null)
@@ -45,7 +44,7 @@ internal sealed class CapacityForecast(PlanStudy study, PlanCandidate candidate)
     }
 
     /// <summary>Returns null if the size is invalid, so that the search would end below it.</summary>
-    private PlannedRun? Plan(int perSite) => study.PrepareVariation(candidate, _levers.CreateDeviceStep(perSite));
+    private PlannedRun? Plan(int devices) => study.PrepareVariation(candidate, LeverCatalog.CreateDeviceStep(devices));
 
     private bool IsOnTime(PlannedRun run)
     {

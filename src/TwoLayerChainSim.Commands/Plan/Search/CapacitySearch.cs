@@ -23,8 +23,8 @@ internal sealed record Capacity(PlanCandidate Candidate, LeverResult Result)
 }
 
 /// <summary>The search for a <see cref="Capacity"/>.</summary>
-/// <param name="maxPerCell">The most devices per site and task that are tried; null for the general limit.</param>
-internal sealed class CapacitySearch(PlanStudy study, VariationRuns runs, int? maxPerCell = null)
+/// <param name="most">The most devices that are tried; null for the general limit.</param>
+internal sealed class CapacitySearch(PlanStudy study, VariationRuns runs, int? most = null)
 {
     /// <summary>The limit on the devices of all tasks at one site.</summary>
     public const int MaxDevicesPerSite = 1000;
@@ -33,16 +33,19 @@ internal sealed class CapacitySearch(PlanStudy study, VariationRuns runs, int? m
     private const double SameDelayRatio = 1.01;
 
     private readonly PlanLever _lever =
-        new LeverCatalog(study.Scenario).CreateDevices(maxPerCell ?? CountMostPerCell(study.Scenario), above: 0);
+        new LeverCatalog(study.Scenario).CreateDevices(most ?? CountMost(study.Scenario), above: 0);
 
     /// <summary>The runs of a size. Only a few outages hit a leader, and those decide the 95th percentile.</summary>
     private int FirstRuns => study.HasOutages ? OutageRounds.MinRuns : LeverSearch.ScreeningRuns;
 
     private int Last => _lever.Steps.Length - 1;
 
-    /// <summary>Returns the most devices per site and task that a search for the capacity tries.</summary>
-    public static int CountMostPerCell(ResolvedScenario scenario) =>
-        CrowdedSites.LimitDevices(scenario, MaxDevicesPerSite / scenario.Settings.World.Tasks);
+    /// <summary>Returns the most devices that a search for the capacity tries.</summary>
+    public static int CountMost(ResolvedScenario scenario)
+    {
+        var world = scenario.Settings.World;
+        return world.CellsOfAllTasks * CrowdedSites.LimitDevices(scenario, MaxDevicesPerSite / world.Tasks);
+    }
 
     /// <summary>Chooses the cheapest candidate that serves the most devices, and estimates their number.</summary>
     /// <returns>Null if even the fewest devices are late, or if the plan must stop.</returns>
@@ -107,10 +110,10 @@ internal sealed class CapacitySearch(PlanStudy study, VariationRuns runs, int? m
     {
         var (candidate, result) = capacity;
         WorldOptions GetWorld(PlanVariation size) => study.Scenario.Changed(size.Changes).Settings.World;
-        var perCell = GetWorld(result.Step).DevicesPerMec;
-        var levers = new LeverCatalog(study.Scenario);
-        var doubled = levers.CreateDeviceStep(2 * perCell);
-        PlanVariation[] smaller = [_lever.Steps[Last], levers.CreateDeviceStep(Math.Ceiling(perCell / 2.0))];
+        var world = GetWorld(result.Step);
+        var doubled = LeverCatalog.CreateDeviceStep(2 * world.DeviceCount);
+        var half = LeverCatalog.CreateDeviceStep(world.CellsOfAllTasks * Math.Ceiling(world.DevicesPerMec / 2.0));
+        PlanVariation[] smaller = [_lever.Steps[Last], half];
         PlanVariation[] larger = capacity.IsAtLimit ? [] : [_lever.Steps[result.StepIndex - 1], doubled];
         var curve =
             from size in smaller.Append(result.Step).Concat(larger).DistinctBy(size => size.Name)

@@ -37,6 +37,9 @@ internal sealed class PlanSearch(
     /// <summary>The fewest runs of a trial that is too close to call.</summary>
     public const int MinRunsOfCloseCall = 3 * Batch;
 
+    /// <summary>The runs that must be left for each run on a close call below a confirmed answer.</summary>
+    public const int RunsPerSideRun = 4;
+
     /// <summary>The runs after which the search may skip a close call. A small budget must outlast several.</summary>
     private readonly int _runsBeforeSkipping = Math.Clamp(budget / 10, MinRunsOfCloseCall, 200);
 
@@ -224,7 +227,7 @@ internal sealed class PlanSearch(
 
     /// <summary>Tests the most expensive untested candidate, or else the one that is closest to a verdict.</summary>
     /// <param name="isSeekingOver">Whether no further contender will be tested, so that giving up is allowed.</param>
-    /// <returns>False if the remaining budget is far too small for any verdict.</returns>
+    /// <returns>False if a quarter of the budget is spent, and the rest is too small for any verdict.</returns>
     private bool TestOneOf(int[] open, bool isSeekingOver)
     {
         var next = open.LastOrDefault(k => _trials[k].Runs == 0, defaultValue: -1);
@@ -232,8 +235,9 @@ internal sealed class PlanSearch(
         {
             next = open.MinBy(k => _trials[k].RunsToGo());
 
-            // Give up if a quarter of the budget is spent and even this verdict needs four times the remaining runs.
-            if (isSeekingOver && 4 * Spent > budget && _trials[next].RunsToGo() > 4.0 * (budget - Spent))
+            // With an answer in hand, a cheaper one is worth fewer runs.
+            var affordable = (budget - Spent) / (Best is null ? 1.0 : RunsPerSideRun);
+            if (isSeekingOver && 4 * Spent > budget && _trials[next].RunsToGo() > affordable)
             {
                 return false;
             }

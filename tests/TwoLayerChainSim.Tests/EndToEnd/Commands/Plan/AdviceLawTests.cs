@@ -37,7 +37,8 @@ public class AdviceLawTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             (Read(headline, @"(\d+) sites"), sites),
             (Read(headline, @"(\d+) shard"), Read(yaml, @"shards: (\d+)")),
             (Read(headline, @"(\d+) Mbit/s"), Read(yaml, @"rate: (\d+) ?Mbit/s")),
-            (Read(headline, @"(\d+) devices"), sites * Read(yaml, @"devices-per-mec: (\d+)")),
+            (Read(headline, @"(\d+) devices"),
+                Read(yaml, @"total-devices: (\d+)") ?? sites * Read(yaml, @"devices-per-mec: (\d+)")),
         ];
         Assert.Contains(values, value => value.Said is not null);
         Assert.All(values.Where(value => value.Said is not null), value => Assert.Equal(value.Said, value.Written));
@@ -93,6 +94,17 @@ public class AdviceLawTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Equal(0, plan.Result.ExitCode);
         Assert.Matches(@"^Use .*1 ?s: the cheapest .* clearly .* A cheaper one is too close to tell", plan.Text);
         Assert.DoesNotContain("Inconclusive", plan.Text);
+    }
+
+    /// <summary>Both numbers of shards are on time in about 98 % of the runs, so either takes hundreds.</summary>
+    [Fact]
+    [Trait("Category", "LongSearch")]
+    public void Two_close_calls_still_give_an_advice()
+    {
+        var plan = Ask("plan --sites 8 --devices 12 --model-size 1MB --deadline 3s --voters 4");
+
+        Assert.Equal(0, plan.Result.ExitCode);
+        Assert.StartsWith("Use two-layer with ", plan.Text);
     }
 
     private static double? Read(string text, string pattern) =>

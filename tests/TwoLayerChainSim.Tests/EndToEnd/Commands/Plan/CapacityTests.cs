@@ -53,6 +53,17 @@ public class CapacityTests(TinyStudy scratch, ITestOutputHelper output) : IClass
     }
 
     [Fact]
+    public void The_most_devices_need_not_fill_the_sites_equally()
+    {
+        var plan = Run("plan --sites 8 --model-size 1MB --deadline 3s --voters 4 --shards 1 --set plan.runs=300");
+
+        var devices = int.Parse(Regex.Match(plan.Answer, @"^Up to (\d+) devices meet").Groups[1].Value);
+        Assert.InRange(devices, 9, 15);
+        Assert.Contains($"total-devices: {devices} ", File.ReadAllText(Path.Combine(plan.Folder, "recommended.yaml")));
+        Assert.Contains("More are too close to tell.", plan.Answer);
+    }
+
+    [Fact]
     public void A_few_more_devices_are_late() => More_devices_are_late_with_any_shards(4, "1.5", seed: 1);
 
     /// <summary>The next step may only be too close to confirm, so it is the one after it that must be late.</summary>
