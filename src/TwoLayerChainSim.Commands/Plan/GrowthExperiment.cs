@@ -20,6 +20,8 @@ internal sealed class GrowthExperiment(
 
     public override IReadOnlyList<PlannedRun> Runs => [.. _studies.SelectMany(study => study.Prepared.Runs)];
 
+    public override Legend Legend => field ??= Legend.OfLastVariant(Scenario);
+
     public override bool IsSearch => true;
 
     /// <remarks>The columns have the order of a run's values, from which its id is computed.</remarks>

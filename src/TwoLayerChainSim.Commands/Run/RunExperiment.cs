@@ -26,10 +26,9 @@ internal sealed class RunExperiment(ResolvedScenario scenario) : Experiment(scen
 
     public override IReadOnlyList<PlannedRun> Runs { get; } = Study.FromScenario(scenario).PlanRuns();
 
-    /// <remarks>The runs of a variant have the id of its scheme.</remarks>
-    public override Legend Legend => field ??= Scenario.Settings.Compare.Variants is [.., var variant]
-        ? new([variant with { Id = Scenario.Settings.Scheme }])
-        : new([]) { SoleDesign = DesignNames.Identify(Scenario) };
+    public override Legend Legend => field ??= Scenario.Settings.Compare.Variants.IsEmpty
+        ? new([]) { SoleDesign = DesignNames.Identify(Scenario) }
+        : Legend.OfLastVariant(Scenario);
 
     public override bool ExpectsVerdicts => true;
 

@@ -41,6 +41,12 @@ internal sealed class Legend(ImmutableArray<Variant> variants)
             variants),
     ];
 
+    /// <summary>Creates the legend of a command that runs the last variant under its scheme's id.</summary>
+    public static Legend OfLastVariant(ResolvedScenario scenario) =>
+        scenario.Settings.Compare.Variants is [.., var variant]
+            ? new([variant with { Id = scenario.Settings.Scheme }])
+            : OfSchemes;
+
     /// <summary>Returns the plot style of a variant or a scheme.</summary>
     public PlotStyle Style(string id)
     {

@@ -166,7 +166,7 @@ internal sealed class CapacityAnswer : PlanAnswer
         Name, Title, "The time within which 95 % of the episodes finish, and their mean.",
         new FigureAxis("devices", "Devices", Unit: "1"),
         new FigureAxis("delay", "Episode", "s") { Lowest = 0, Includes = [0], TargetName = "deadline" },
-        CreateCurve("p95", color: 0, runs => _deadline.Measure(runs)).WithLabel("95th percentile"),
+        Style.Mark(CreateCurve("p95", color: 0, runs => _deadline.Measure(runs)).WithLabel("95th percentile")),
         CreateCurve("mean", color: 1, GetMean).WithLabel("Mean")) with
     {
         Targets = [_deadline.LimitSeconds],

@@ -89,6 +89,9 @@ internal sealed class DeadlineAnswer : PlanAnswer
     private static DeadlineOption CreateOption(LeverResult change, string briefLabel) =>
         new(change.Step.Words, change.Samples) { PlainLabel = SpellOut(change.Step), BriefLabel = briefLabel };
 
+    private DeadlineOption CreatePlanned(string label, ImmutableArray<PlanSample> samples) =>
+        new(Style.Name(label), samples) { PlainLabel = label, BriefLabel = label };
+
     private static string FormatUpdates(DeadlineOption option) =>
         Invariant($"{option.Samples.Average(run => run.Updates):N0}");
 
@@ -133,8 +136,8 @@ internal sealed class DeadlineAnswer : PlanAnswer
         var advice = _result.Advice;
         List<DeadlineOption> options = [];
         var outage = NameOutage(Study) is { } words ? $", {words}" : string.Empty;
-        options.Add(new DeadlineOption("as planned, all sites up", _chosen.AllSitesUp));
-        options.Add(new DeadlineOption($"as planned{outage}", [.. _chosen.Samples, .. advice.Unchanged]));
+        options.Add(CreatePlanned("as planned, all sites up", _chosen.AllSitesUp));
+        options.Add(CreatePlanned($"as planned{outage}", [.. _chosen.Samples, .. advice.Unchanged]));
         if (State.Best is not null && _verdict.NextLowerRate is { } lower)
         {
             var shards = lower.Shards == _chosen.Shards ? "" : $" with {Phrases.Count([lower.Shards], "shard")}";

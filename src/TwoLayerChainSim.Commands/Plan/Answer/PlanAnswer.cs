@@ -55,6 +55,8 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
     protected string Workforce => WorkforceText.Describe(
         (result.Chosen ?? State.Candidates.LastOrDefault(row => row.Samples.Count > 0))?.Samples ?? []);
 
+    protected VariantStyle Style => field ??= new(Study);
+
     /// <summary>The reason why no capacity was found. The fewest devices may still just meet the deadline.</summary>
     private string Shortfall => State.Best is not null ? "fits safely" : "was found to fit";
 
@@ -81,7 +83,13 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
         var shown = GetShownScenario();
         StudyFinding[] validators = shown.Settings.HasFewValidators ? [ValidatorText.Describe([shown])] : [];
         var answer = AddSharedParts(content.Answer.With(members).With(validators));
-        return content with { Answer = answer, Map = map, LeftOut = sections.LeftOut };
+        return content with
+        {
+            Figures = [.. content.Figures.Select(Style.AddToTitle)],
+            Answer = answer,
+            Map = map,
+            LeftOut = sections.LeftOut,
+        };
     }
 
     /// <summary>Builds the verdict, the findings, the tables and the figures of the question.</summary>

@@ -2,6 +2,7 @@ using TwoLayerChainSim.Answers.Findings;
 using TwoLayerChainSim.Answers.Findings.Caveats;
 using TwoLayerChainSim.Answers.Formatting;
 using TwoLayerChainSim.Answers.Page;
+using TwoLayerChainSim.Commands.Plan.Answer.Figures;
 using TwoLayerChainSim.Commands.Plan.Questions;
 using TwoLayerChainSim.Commands.Plan.Search;
 using TwoLayerChainSim.Studies.Tables;
@@ -130,11 +131,12 @@ internal sealed class SiteAnswer(PlanStudy study, PlanState state, PlanCandidate
     private Figure Draw()
     {
         var points = _rows.Select(row => ((double)row.Sites, study.Deadline.Measure(row.Samples)));
+        var curve = CurveChart.Curve("p95", color: 0, CurveLine.Solid, points).WithLabel("95th percentile");
         return CurveChart.Create(
             Name, Title, "The time within which 95 % of the episodes finish, with the best shards that were tried.",
             new FigureAxis("sites", "Sites", Unit: "1"),
             new FigureAxis("delay", "Episode", "s") { Lowest = 0, Includes = [0], TargetName = "deadline" },
-            CurveChart.Curve("p95", color: 0, CurveLine.Solid, points).WithLabel("95th percentile")) with
+            new VariantStyle(study).Mark(curve)) with
         {
             Targets = [study.Deadline.LimitSeconds],
             Mark = IsDeadlineMet ? new FigureMark(chosen.Sites, $"use {PlanWords.Names(chosen)}") : null,

@@ -209,7 +209,7 @@ internal sealed class SweepFigures(
             return string.Join(", ", axes.Skip(1).Select(axis => describe(runs[0].Key, axis)));
         }
 
-        return axes[0] == Scheme ? "every design" : DescribeValue(Scheme, runs[0].Key.Scheme);
+        return axes[0] == Scheme ? "every design" : DescribeValue(Scheme, runs[0].Key.Scheme, _legend);
     }
 
     private double GetX(RunKey run) => IsNumeric

@@ -87,7 +87,7 @@ internal static class PlanFigures
 
         ImmutableArray<Figure> DrawSweep(IEnumerable<MetricRow> rows, IEnumerable<Metric> metrics)
         {
-            var labels = new SweepLabels(runs: [], Legend.OfSchemes);
+            var labels = new SweepLabels(runs: [], Legend.OfLastVariant(study.Scenario));
             var sweep = new SweepFigures(
                 new MetricTable(table.SweptKeys, rows), keys, table.Rows.Select(row => row.Run), labels);
 

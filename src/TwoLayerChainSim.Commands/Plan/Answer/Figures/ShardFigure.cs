@@ -31,6 +31,7 @@ internal static class ShardFigure
             ? null
             : new FigureMark(chosen.Shards, $"use {PlanWords.Names(chosen)}");
         var first = showsBound ? DrawBound(rows) : delay;
+        var style = new VariantStyle(study);
         var subject = showsBound
             ? "The transactions per second that the shards can check"
             : "The mean time of an episode with its 95 % interval";
@@ -41,7 +42,7 @@ internal static class ShardFigure
             Description = $"{subject}, and the computed safety of the shards. "
                 + "A risk is for sites that are compromised at random.",
             Curves = [],
-            Subplots = [.. panels.Select(panel => panel with { Mark = mark })],
+            Subplots = [.. panels.Select(panel => panel with { Mark = mark, Curves = [style.Mark(panel.Curves[0])] })],
             HasSummaryTable = false,
         };
     }
