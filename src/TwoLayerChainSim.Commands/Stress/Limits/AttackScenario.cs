@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Engine.Settings;
+using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Studies.Running;
 using TwoLayerChainSim.Studies.Storage;
@@ -20,8 +21,10 @@ internal static class AttackScenario
         var sample = limit.Break!;
         var attacked = limit.Question.Plan(sample.Trial).Scenario;
         var point = attacked.Changed(
+        [
             new("name", sample.Attack.Name), new("replications", $"{sample.Runs[^1].Key.Replication + 1}"),
-            new(Flag.Designs.Key, $"[{attacked.Settings.Scheme}]"), new(Variant.Key, "{}"));
+            .. NameDesign(attacked, limit.Question.Design),
+        ]);
         var broken = string.Join(", ", sample.Broken.Select(run => run.Key.Replication));
         var headline = $"{sample.Attack.Definition.Meaning}.\n"
             + $"# Attackers: {sample.Trial.Count}. Broken replications, counted from 0: {broken}.\n"
@@ -32,5 +35,17 @@ internal static class AttackScenario
         }
 
         PortableScenario.WriteDeployment(folder, GetPath(limit), headline, point);
+    }
+
+    /// <remarks>A variant keeps only its name. The scenario has its keys, some of which the attack replaces.</remarks>
+    private static ScenarioOverride[] NameDesign(ResolvedScenario attacked, string design)
+    {
+        if (attacked.Settings.Compare.Variants.FirstOrDefault(variant => variant.Id == design) is { IsOwn: true } own)
+        {
+            var named = Variant.ToValue([own with { Changes = [], Flags = [] }]);
+            return [new(Flag.Designs.Key, AutoKeys.Word), new(Variant.Key, named.Yaml)];
+        }
+
+        return [new(Flag.Designs.Key, $"[{attacked.Settings.Scheme}]"), new(Variant.Key, "{}")];
     }
 }
