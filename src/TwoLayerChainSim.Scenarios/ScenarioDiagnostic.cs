@@ -14,8 +14,19 @@ internal readonly record struct ValueOrigin(string Source, int Line = 0, int Col
     /// <summary>The origin of a value that the user did not set.</summary>
     public static ValueOrigin Default { get; } = new("default");
 
+    /// <summary>The name of the variant that has the value as one of its keys; otherwise null.</summary>
+    public string? VariantName { get; init; }
+
     /// <inheritdoc/>
-    public override string ToString() => Line > 0 ? FormattableString.Invariant($"{Source}:{Line}:{Column}") : Source;
+    public override string ToString()
+    {
+        if (Line > 0)
+        {
+            return FormattableString.Invariant($"{Source}:{Line}:{Column}");
+        }
+
+        return VariantName is null ? Source : $"{Source}: '{VariantName}'";
+    }
 }
 
 /// <summary>How much a diagnostic matters.</summary>

@@ -219,6 +219,8 @@ internal sealed partial class VariantReader(DiagnosticList diagnostics, ValuePar
         if (parser.Parse(key with { Kind = KeyKind.Text }, name, folder: null) is { } text)
         {
             var id = Variant.CreateId(FindUnchangedScheme(text.Text, changes) ?? text.Text, _variants);
+            var owner = key.Path == Variant.Key ? text.Text : null;
+            changes = [.. changes.Select(one => one with { Origin = one.Origin with { VariantName = owner } })];
             var variant = new Variant(id, text.Text, changes) { Flags = flags, QuotedName = text.Yaml };
             CheckFlags(variant);
             _variants.Add(variant);

@@ -31,6 +31,10 @@ internal static class ScenarioChanges
             || scenario.ListVariantChanges().Any(set => set.Key.Path == key && set.Value.Yaml == own.Value.Yaml);
     }
 
+    /// <summary>Returns the name of the user's variant from which a point has a key; otherwise null.</summary>
+    public static string? FindVariantOf(this ResolvedScenario point, string key) =>
+        point[key].Origin.VariantName is { } name && DesignNames.FindVariant(name) is null ? name : null;
+
     /// <summary>Returns true if a sweep or a comparison lists values of a key, or of its option.</summary>
     public static bool HasAxis(this ResolvedScenario scenario, string key) =>
         scenario.Settings.Sweep.Axes.Concat(scenario.Settings.Compare.Axes)

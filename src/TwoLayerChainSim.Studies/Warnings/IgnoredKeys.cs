@@ -69,13 +69,13 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         where value is { IsSet: true, Key.IsShorthand: false } && (value.Stated is not null || IsOfVariant(value))
             && FindFlag(value) is not { HasOwnWarning: true }
             && !(point.Settings.HasOwnCode && KeysOfOwnRules.Contains(value.Key.Path))
-            && (value.Origin == given.Origin || point.IsVaried(value.Key.Path))
+            && (value.Origin == given.Origin || point.IsVaried(value.Key.Path) || IsInVariant(value.Origin))
         select (Value: (value.Key.Path, value.Origin), Point: point)).ToLookup(use => use.Value, use => use.Point);
 
     /// <summary>Warns of each key that none of its schemes reads, or whose value the study cannot use.</summary>
     public IEnumerable<ScenarioDiagnostic> ListUnread() =>
-        ListForeign().Concat(ListUnusable()).Concat(ListReplacedByAxis()).Concat(ListReplacedBySearch())
-            .Concat(ListKeysOfTrials()).Concat(ListRefusedTraining())
+        ListForeign().Concat(ListUnusable()).Concat(ListUnusableInVariants()).Concat(ListReplacedByAxis())
+            .Concat(ListReplacedBySearch()).Concat(ListKeysOfTrials()).Concat(ListRefusedTraining())
             .Where(warning => !IsBuiltIn(warning.Origin))
             .Concat(IgnoredFlags.List(scenario, [.. points.Except(TrialPoints)]));
 
@@ -144,11 +144,19 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         && Flag.Consensus.Keys.All(other => point[other].Value.Text == point[key].Value.Text);
 
     /// <summary>Names the design that reads a key but sets it itself; null if there is none.</summary>
-    private string? DescribeOverride(string key) =>
-        points.FirstOrDefault(point => Reads(point, key)) is { } point
-            ? $"has no effect, because the design {DesignNames.Identify(point)} sets {point[key].Value.Text}; "
-                + $"change it in a variant: --variant \"Mine: scheme={DesignNames.Identify(point)}, {key}=...\""
-            : null;
+    private string? DescribeOverride(string key)
+    {
+        if (points.FirstOrDefault(point => Reads(point, key)) is not { } reader)
+        {
+            return null;
+        }
+
+        var (design, value) = (DesignNames.Identify(reader), reader[key].Value.Text);
+        return reader.FindVariantOf(key) is { } variant
+            ? $"has no effect, because the variant '{variant}' sets {value}; change it there"
+            : $"has no effect, because the design {design} sets {value}; "
+                + $"change it in a variant: --variant \"Mine: scheme={design}, {key}=...\"";
+    }
 
     /// <summary>Warns of each key that a scheme reads, but whose condition (<c>When</c>) holds nowhere.</summary>
     public IEnumerable<ScenarioDiagnostic> ListInactive() =>
@@ -230,6 +238,17 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         return rules.Where(rule => rule.IsUnusable && scenario[rule.Key].IsSet)
             .Select(rule => CreateWarning(scenario, rule.Key, rule.Problem));
     }
+
+    /// <summary>Applies the same rules to each key of a variant, at the points of that variant.</summary>
+    private IEnumerable<ScenarioDiagnostic> ListUnusableInVariants() =>
+        from use in Uses
+        where IsInVariant(use.Key.Origin) && use.Key.Origin != scenario[use.Key.Key].Origin
+        from warning in new IgnoredKeys(use.First(), [.. use]).ListUnusable()
+        where warning.Key == use.Key.Key
+        select warning;
+
+    private static bool IsInVariant(ValueOrigin origin) => origin.VariantName is not null
+        || Flag.All.Any(flag => flag.IsSourceOf(origin) && origin.Source != flag.Option);
 
     private bool IsOverruled(Flag flag, Func<WorldOptions, bool> differs) =>
         scenario[flag.Key].Stated is not null && points.Count > 0 && points.All(point => differs(point.Settings.World));
