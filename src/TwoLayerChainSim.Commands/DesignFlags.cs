@@ -11,7 +11,8 @@ internal sealed class DesignFlags(Question question, CommandTerms terms, Scenari
 {
     private ResolvedScenario Draft => layers.Draft;
 
-    public void Apply()
+    /// <param name="typed">The question with its lists, and without the flags of a variant.</param>
+    public void Apply(Question typed)
     {
         RemoveFormerDesign();
         var given = Draft;
@@ -19,11 +20,16 @@ internal sealed class DesignFlags(Question question, CommandTerms terms, Scenari
         RecordOnlyDesign();
         if (terms.TakesOneDesign)
         {
-            FileDesigns.TakeLastVariant(layers);
+            SoleVariant.Apply(typed, layers);
+            FileDesigns.TakeLastVariant(layers, isNamed: !question.Variants.IsEmpty);
         }
         else
         {
             FileDesigns.Join(layers);
+            if (Draft.Settings.HasSoleVariant)
+            {
+                SoleVariant.Apply(typed, layers);
+            }
         }
 
         WarnOfReplacedKeys(given);
@@ -90,7 +96,9 @@ internal sealed class DesignFlags(Question question, CommandTerms terms, Scenari
             flags.SetKeys(Flag.Designs.Option, (StressSettings.SchemesKey, "[]"));
         }
 
-        layers.Set([VariantReader.ReadTyped(layers, question.AllVariants)]);
+        // A plan passes the file's other variants on to its advice.
+        var named = VariantReader.ReadTyped(layers, question.AllVariants);
+        layers.Set([terms.Plans ? FileDesigns.KeepOthers(Draft, named) : named]);
         var (scheme, variants) = (Draft.Settings.Scheme, Draft.Settings.Compare.Variants);
         if (terms.TakesOneDesign)
         {
@@ -121,10 +129,10 @@ internal sealed class DesignFlags(Question question, CommandTerms terms, Scenari
             let key = value.Key.Path
             where terms.TakesOneDesign && question.Sets(key)
             where value.Key.Kind != KeyKind.Variants && Draft[key].Value.Yaml != value.Value.Yaml
-            let problem = $"has no effect, because {Draft[key].Origin} sets {Draft[key].Value.Yaml}; to change a key "
-                + (Draft.Settings.Compare.Variants.IsEmpty
-                    ? "of a design, name the design with --set scheme=NAME"
-                    : "of a variant, change the variant")
+            let problem = $"has no effect, because {Draft[key].Origin} sets {Draft[key].Value.Yaml}; "
+                + (key == DesignNames.Key
+                    ? $"name another design with {Flag.Designs.Option}"
+                    : "to change a key of a design, name it with --variant \"Mine: scheme=NAME\"")
             select new ScenarioDiagnostic(Severity.Warning, value.Origin, key, problem);
         warnings.ToList().ForEach(layers.Diagnostics.Add);
     }

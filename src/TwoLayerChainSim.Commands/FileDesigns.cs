@@ -10,11 +10,18 @@ namespace TwoLayerChainSim.Commands;
 internal static class FileDesigns
 {
     /// <summary>Lets <c>--designs</c> name a variant, and gives a command with one design the scenario's.</summary>
-    /// <param name="open">Opens the scenario with the question's keys. Its errors are reported later.</param>
-    public static Question Complete(Question question, CommandTerms terms, Func<ScenarioLayers> open)
+    /// <param name="ofFile">The scenario without the question's keys, which stays as it is.</param>
+    public static Question Complete(Question typed, CommandTerms terms, ScenarioLayers ofFile)
     {
-        var layers = new Lazy<ScenarioLayers>(open);
-        question = MoveVariantsFromDesigns(question, layers);
+        var layers = new Lazy<ScenarioLayers>(() => ofFile.Preview(typed.LiteralKeys));
+        var question = MoveVariantsFromDesigns(typed, layers);
+        if (terms.Plans && question is { File: not null, Designs: [var design] }
+            && DesignNames.FindId(design) is not null && !ListVariants(layers.Value.Draft).IsEmpty)
+        {
+            // The advice keeps the file's variants, and can name its design only as the last of them.
+            question = question with { Variants = [design] };
+        }
+
         var mayHaveDesigns = question.File is not null || !question.Variants.IsEmpty
             || question.Sets(Variant.Key) || question.Sets(Flag.Designs.Key);
         if (!terms.TakesOneDesign || question.Designs.Length > 0 || !mayHaveDesigns)
@@ -27,7 +34,7 @@ internal static class FileDesigns
             : VariantReader.ReadTyped(layers.Value, question.Variants).Value.Variants;
         if (!variants.IsEmpty)
         {
-            return question.WithFlagsOf(variants[^1]);
+            return question.WithFlagsOf(SoleVariant.YieldTo(typed, variants[^1], layers.Value.Draft));
         }
 
         // A list that includes the usual design does not displace it.
@@ -49,7 +56,8 @@ internal static class FileDesigns
     }
 
     /// <summary>Lays the last variant over the scenario, which keeps its own values for the other designs.</summary>
-    public static void TakeLastVariant(ScenarioLayers layers)
+    /// <param name="isNamed">True if the command line chose that variant.</param>
+    public static void TakeLastVariant(ScenarioLayers layers, bool isNamed)
     {
         var (draft, variants) = (layers.Draft, ListVariants(layers.Draft));
         if (variants.IsEmpty)
@@ -58,7 +66,7 @@ internal static class FileDesigns
             return;
         }
 
-        if (variants.Length > 1)
+        if (variants.Length > 1 && !isNamed)
         {
             var problem = $"of the {variants.Length} variants, this command takes the last, '{variants[^1].Name}'; "
                 + $"name another with {Flag.Designs.Option}";
@@ -69,19 +77,6 @@ internal static class FileDesigns
         layers.Set(variants[^1].Changes.Select(change => Shorthands.ListReplaced(change.Key.Path).Any()
             ? change
             : change with { Stated = draft[change.Key.Path].Stated, Overlay = Overlay.Implied }));
-    }
-
-    /// <summary>Warns of each typed option that a flag of the only variant has replaced.</summary>
-    public static void WarnOfReplacedOptions(Question typed, Question completed, DiagnosticList diagnostics)
-    {
-        var warnings =
-            from option in typed.Flags
-            from flag in completed.FlagSources.Keys
-            where flag.Key == option.Key.Key && completed.Flags.GetValueOrDefault(option.Key) != option.Value
-            let problem = $"has no effect, because the variant has {flag.Name}={completed.Flags[flag]}; change the "
-                + $"variant, or take another design with {Flag.Designs.Option}"
-            select new ScenarioDiagnostic(Severity.Warning, new(option.Key.Option), Key: "", problem);
-        warnings.ToList().ForEach(diagnostics.Add);
     }
 
     /// <summary>Turns the values of a variant's flags into overlays, so that no file gives them to a rival.</summary>
@@ -119,11 +114,25 @@ internal static class FileDesigns
         layers.Set([own with { Value = all.Value, Overlay = Overlay.Implied }]);
     }
 
+    /// <summary>Puts a scenario's other variants before the typed ones, as far as there is room.</summary>
+    public static ResolvedValue KeepOthers(ResolvedScenario scenario, ResolvedValue typed)
+    {
+        var named = typed.Value.Variants;
+        var others = ListVariants(scenario).ExceptBy(named.Select(variant => variant.Name), variant => variant.Name);
+        List<Variant> all = [.. others.TakeLast(Variant.MaxCount - named.Length)];
+        foreach (var variant in named)
+        {
+            all.Add(variant with { Id = Variant.CreateId(variant.Id, all) });
+        }
+
+        return ResolvedValue.State(typed.Key, Variant.ToValue(all), typed.Origin);
+    }
+
+    public static ImmutableArray<Variant> ListVariants(ResolvedScenario scenario) =>
+        FormerDefaults.IsKept(scenario[Variant.Key]) ? [] : scenario.Settings.Compare.Variants;
+
     private static bool IsPlain(Variant variant, string scheme) =>
         variant is { Flags: [], Changes: [{ Key.Path: DesignNames.Key } only] } && only.Value.Text == scheme;
-
-    private static ImmutableArray<Variant> ListVariants(ResolvedScenario scenario) =>
-        FormerDefaults.IsKept(scenario[Variant.Key]) ? [] : scenario.Settings.Compare.Variants;
 
     private static Question MoveVariantsFromDesigns(Question question, Lazy<ScenarioLayers> layers)
     {

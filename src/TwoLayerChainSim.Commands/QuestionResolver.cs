@@ -40,19 +40,18 @@ internal sealed class QuestionResolver
             return new ScenarioReadResult(Scenario: null, [.. diagnostics.Sorted()]);
         }
 
-        var typed = question;
-        question = FileDesigns.Complete(typed, terms, () => Open(typed, text, new DiagnosticList()));
+        var (typed, layers) = (question, Open(question.File, text, diagnostics));
+        question = FileDesigns.Complete(typed, terms, layers);
         FlagRules.Check(question, terms);
         question = terms.Lists == ListUse.Comparison ? GridComparison.AddZeroLoad(question) : question;
-        var lists = terms.Lists == ListUse.Refused ? null : FindLists(question, text);
+        var lists = terms.Lists == ListUse.Refused ? null : FindLists(question, layers);
         var asked = question;
         question = lists?.RemoveLists() ?? question;
         question = terms.Plans ? PlanFlags.MoveToKeys(question) : question;
 
-        var layers = Open(question, text, diagnostics);
-        FileDesigns.WarnOfReplacedOptions(typed, asked, diagnostics);
+        layers.Set(question.LiteralKeys);
         var resolver = new QuestionResolver(question, terms, layers);
-        if (!diagnostics.HasErrors && resolver.ApplyOptions(lists, asked.Attacks))
+        if (!diagnostics.HasErrors && resolver.ApplyOptions(typed, lists, asked.Attacks))
         {
             resolver.ChooseStudy(mostDevices: asked.Devices.DefaultIfEmpty().Max());
             FlagRules.Warn(asked, terms, layers);
@@ -64,15 +63,13 @@ internal sealed class QuestionResolver
         return question.Flags.IsEmpty ? layers.Validate() : new(Scenario: null, [.. diagnostics.Sorted()]);
     }
 
-    private static ScenarioLayers Open(Question question, string text, DiagnosticList diagnostics)
+    private static ScenarioLayers Open(string? file, string text, DiagnosticList diagnostics)
     {
-        var (name, folder) = question.File is { } file
-            ? (file, ScenarioReader.GetFolder(file))
-            : (ValueOrigin.BuiltInQuestion, ".");
-        return ScenarioReader.OpenText(text, name, folder, question.LiteralKeys, diagnostics);
+        var (name, folder) = file is null ? (ValueOrigin.BuiltInQuestion, ".") : (file, ScenarioReader.GetFolder(file));
+        return ScenarioReader.OpenText(text, name, folder, overrides: [], diagnostics);
     }
 
-    private static OptionLists FindLists(Question question, string text)
+    private static OptionLists FindLists(Question question, ScenarioLayers layers)
     {
         if (question.TaskSizes.Length < 2)
         {
@@ -81,13 +78,14 @@ internal sealed class QuestionResolver
 
         // Errors are reported when the question itself is resolved.
         var single = new OptionLists(question, hasSeveralTasks: true).RemoveLists();
-        var tasks = single.Tasks ?? Open(single, text, new DiagnosticList()).Draft.Settings.World.Load.Tasks;
+        var tasks = single.Tasks ?? layers.Preview(single.LiteralKeys).Draft.Settings.World.Load.Tasks;
         return new OptionLists(question, hasSeveralTasks: tasks > 1);
     }
 
     /// <summary>Sets the keys of the options, which a file records.</summary>
+    /// <param name="typed">The question with its lists, and without the flags of a variant.</param>
     /// <returns>False if a value is invalid.</returns>
-    private bool ApplyOptions(OptionLists? lists, IEnumerable<SuiteAttack> attacks)
+    private bool ApplyOptions(Question typed, OptionLists? lists, IEnumerable<SuiteAttack> attacks)
     {
         if (_terms.Lists == ListUse.Comparison)
         {
@@ -102,6 +100,7 @@ internal sealed class QuestionResolver
         {
             FileDesigns.KeepFlagsInVariant(_layers, _question.FlagSources.Keys, ofDeployment);
         }
+
         ReopenSizesOfTable();
         if (lists is not null && _terms.Lists == ListUse.Comparison)
         {
@@ -124,7 +123,7 @@ internal sealed class QuestionResolver
             return false;
         }
 
-        new DesignFlags(_question, _terms, _layers, _flags).Apply();
+        new DesignFlags(_question, _terms, _layers, _flags).Apply(typed);
         FileStudies.YieldToOptions(_question, _layers);
         if (_question.IsQuick)
         {

@@ -24,6 +24,15 @@ internal sealed class ScenarioLayers(KeyBinder binder, DiagnosticList diagnostic
         return new(new KeyBinder(ScenarioKeys.Table, diagnostics), diagnostics, stored);
     }
 
+    /// <summary>Returns a copy with further values. Neither they nor their errors reach these layers.</summary>
+    public ScenarioLayers Preview(IEnumerable<ScenarioOverride> values)
+    {
+        var unreported = new DiagnosticList();
+        var copy = new ScenarioLayers(binder.Copy(unreported), unreported, stored);
+        copy.Set(values);
+        return copy;
+    }
+
     /// <summary>Reports the values that are wrong by themselves, from which nothing can be derived.</summary>
     public bool CheckValues()
     {

@@ -22,7 +22,7 @@ internal static class LoadLimitText
         var sharesPort = world.Backbone.Port == PortSharing.Shared;
         var members = world.Gmuc.CountValidators(ShardLayout.ListSites(world).Max(sites => sites.Length));
         var validators = sharesPort && members > PlanSettings.MinSites ? " or fewer --validators" : string.Empty;
-        var lastingLeader = $"--set {ChainOptions.LeaderKey}=elected";
+        var lastingLeader = KeyAdvice.Format(ChainOptions.LeaderKey, "elected", scenario);
         var slowStart = scenario.Uses("backbone.slow-start") && world.Backbone.SlowStart && scenario.RotatesLeaders
             ? " and each new leader's slow start"
             : string.Empty;

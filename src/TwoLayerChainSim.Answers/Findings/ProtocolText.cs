@@ -51,7 +51,8 @@ internal static class ProtocolText
 
         var takesTurns = repeating.Settings.World.Chain.Leader != LeaderOrder.First;
         var cause = takesTurns ? "Leaders take turns, so it leads again" : "It then leads again";
-        return $"{timeout} {cause}; --set {LeaderKey}=elected keeps its successor.";
+        var change = KeyAdvice.Format(LeaderKey, "elected", repeating.Run.Scenario);
+        return $"{timeout} {cause}; {change} keeps its successor.";
     }
 
     /// <summary>Says that the runs ended before a site that is down had to lead; otherwise empty.</summary>
@@ -81,21 +82,24 @@ internal static class ProtocolText
     public static IEnumerable<string> DescribeShortTimeouts(IEnumerable<ObservedPoint> points) =>
         from point in points
         from timeout in point.Counts.Select(run => run.ShortTimeout).OfType<ShortTimeout>()
-        group (point.Label, Timeout: timeout) by ChooseTimeoutKey(point, timeout) into late
+        group (point.Label, point.Run.Scenario, Timeout: timeout) by ChooseTimeoutKey(point, timeout) into late
         let designs = Phrases.JoinFirst(late.Select(one => one.Label))
         let current = EstimateText.Seconds(late.Min(one => one.Timeout.Seconds))
         let enough = EpisodesPerTimeout * late.Max(one => one.Timeout.LongestEpisodeSeconds)
+        let value = $"{NumberText.FormatShortest(RoundUp(enough))}s"
         select $"{designs} gave up blocks without any fault, because votes took longer than the timeout of {current}. "
-            + $"Add --set {late.Key}={NumberText.FormatShortest(RoundUp(enough))}s.";
+            + $"Add {KeyAdvice.Format(late.Key, value, late.Select(one => one.Scenario))}.";
 
     /// <summary>Names the limits at which chains of sites gave up, although they had a quorum without faults.</summary>
     public static IEnumerable<string> DescribeReachedLimits(IEnumerable<ObservedPoint> points) =>
         from point in points
         from limit in point.Counts.Select(run => run.ReachedLimit).OfType<WaitLimit>()
-        group point.Label by limit into designs
-        select $"{Phrases.JoinFirst(designs)} had a quorum of working sites, but gave up blocks at the limit of "
-            + (designs.Key == WaitLimit.Patience
-                ? "consensus.patience. Add --set consensus.patience=auto to wait for a working leader."
+        group point by limit into stopped
+        let designs = Phrases.JoinFirst(stopped.Select(point => point.Label))
+        let change = KeyAdvice.Format("consensus.patience", "auto", stopped.Select(point => point.Run.Scenario))
+        select $"{designs} had a quorum of working sites, but gave up blocks at the limit of "
+            + (stopped.Key == WaitLimit.Patience
+                ? $"consensus.patience. Add {change} to wait for a working leader."
                 : "consensus.views-max. A higher limit tries more leaders, but does not repair faulty links.");
 
     /// <summary>Returns the words that tell which chain is meant; empty if the designs have only one layer.</summary>

@@ -3,7 +3,7 @@ using TwoLayerChainSim.Model;
 using TwoLayerChainSim.Model.Schemes.Crowdsensing;
 using TwoLayerChainSim.Model.Schemes.World.Devices;
 using TwoLayerChainSim.Model.World.Traces;
-using TwoLayerChainSim.Scenarios.Settings;
+using TwoLayerChainSim.Scenarios;
 using static TwoLayerChainSim.Answers.Formatting.EstimateText;
 
 namespace TwoLayerChainSim.Answers.Findings;
@@ -22,25 +22,25 @@ internal static class TraceText
         WorldOptions[] worlds = [.. points.Select(point => point.Settings.World)];
         var setup = StudyFinding.From("traces", Importance.Setup, DescribeFiles(worlds, isBrief: false))
             .Select(finding => finding with { Brief = DescribeFiles(worlds, isBrief: true) });
-        var runs = points.SelectMany(point => point.Counts, (point, run) => (point.Settings, run.TraceWaits));
+        var runs = points.SelectMany(point => point.Counts, (point, run) => (point.Run.Scenario, run.TraceWaits));
         return ListCaveats(runs).Concat(setup);
     }
 
     /// <summary>Names the slowest device that an episode waited for, and the longest time without devices.</summary>
-    public static IEnumerable<StudyFinding> ListCaveats(IEnumerable<(ScenarioSettings Settings, TraceWaits? Waits)> all)
+    public static IEnumerable<StudyFinding> ListCaveats(IEnumerable<(ResolvedScenario Point, TraceWaits? Waits)> all)
     {
-        (ScenarioSettings Settings, TraceWaits Waits)[] runs =
-            [.. all.Where(run => run.Waits is not null).Select(run => (run.Settings, run.Waits!))];
+        (ResolvedScenario Point, TraceWaits Waits)[] runs =
+            [.. all.Where(run => run.Waits is not null).Select(run => (run.Point, run.Waits!))];
         var slowest = runs.DefaultIfEmpty().MaxBy(run => run.Waits?.Slowest?.Seconds);
         if (slowest.Waits?.Slowest is { } transfer)
         {
             var deadline = RoundUp(DeadlineMargin * runs.Max(run => run.Waits.OrdinarySeconds));
-            yield return new Caveat(CaveatKind.SlowDevice, DescribeWait(transfer, slowest.Settings, deadline));
+            yield return new Caveat(CaveatKind.SlowDevice, DescribeWait(transfer, slowest.Point, deadline));
         }
 
         if (runs.Max(run => (double?)run.Waits.OfflineSeconds) is > 0 and var offline)
         {
-            var hasOutages = runs.Any(run => run.Settings.World.Faults.Faults.Any(fault => fault.IsOutage));
+            var hasOutages = runs.Any(run => run.Point.Settings.World.Faults.Faults.Any(fault => fault.IsOutage));
             var wait = $"An episode waited {Format(offline, "s")} until a device was online"
                 + $"{(hasOutages ? " at a running site" : "")}; that counts as training.";
             yield return new Caveat(CaveatKind.SlowDevice, wait);
@@ -101,9 +101,9 @@ internal static class TraceText
         return facts.Count == 0 ? $"{source}." : $"{source}: {string.Join("; ", facts)}.";
     }
 
-    private static string DescribeWait(SlowTransfer transfer, ScenarioSettings settings, double deadlineSeconds)
+    private static string DescribeWait(SlowTransfer transfer, ResolvedScenario point, double deadlineSeconds)
     {
-        var world = settings.World;
+        var world = point.Settings.World;
         var link = transfer.IsUplink ? "uplink" : "downlink";
         var cause = transfer switch
         {
@@ -119,8 +119,9 @@ internal static class TraceText
 
         // In crowdsensing, devices send data and not updates, and no deadline ends that.
         var helps = deadlineSeconds < transfer.Seconds / 2 && (deadline == 0 || deadline > transfer.Seconds)
-            && settings.Scheme != CrowdsensingFl.Entry.Name;
-        return helps ? $"{wait} --set collection.deadline={deadlineSeconds}s would cut it off." : wait;
+            && point.Settings.Scheme != CrowdsensingFl.Entry.Name;
+        var change = KeyAdvice.Format("collection.deadline", $"{deadlineSeconds}s", point);
+        return helps ? $"{wait} {change} would cut it off." : wait;
     }
 
     /// <summary>Rounds up to whole seconds and two significant digits.</summary>

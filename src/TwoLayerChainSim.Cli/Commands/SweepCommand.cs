@@ -24,10 +24,16 @@ internal sealed class SweepCommand(Terminal terminal, Interruption interruption,
         example: "sweep --devices 12,24 --backhaul 10Mbit/s,1Gbit/s --metric delay",
         [_axes, _metric, .. QuestionOptions.All, SharedOptions.Scheme]);
 
+    protected override Question AddOwnOptions(Question question, ParseResult parsed) => question with
+    {
+        AxisKeys = [.. ParseAxes(parsed).SelectMany(axis => axis.Keys).SelectMany(Flag.GetKeys)],
+    };
+
     protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed)
     {
         var designs = FileDesigns.ListTyped(question, scenario);
-        var given = ParseAxes(parsed.GetValue(_axes) ?? []);
+        var given = ParseAxes(parsed);
+        ScenarioSource.PrintDiagnostics([.. given.SelectMany(axis => axis.Remarks)]);
         var lists = new OptionLists(question, hasSeveralTasks: scenario.Settings.World.Load.Tasks > 1);
         if (given.IsEmpty && lists.Flags.Length > 0)
         {
@@ -59,11 +65,6 @@ internal sealed class SweepCommand(Terminal terminal, Interruption interruption,
         return new SweepExperiment(study);
     }
 
-    /// <summary>Parses the values of <c>--axis</c> and prints their warnings.</summary>
-    private static ImmutableArray<Axis> ParseAxes(string[] texts)
-    {
-        ImmutableArray<Axis> axes = [.. texts.Select(text => Axis.Parse(text, origin: new("--axis")))];
-        ScenarioSource.PrintDiagnostics([.. axes.SelectMany(axis => axis.Remarks)]);
-        return axes;
-    }
+    private ImmutableArray<Axis> ParseAxes(ParseResult parsed) =>
+        [.. (parsed.GetValue(_axes) ?? []).Select(text => Axis.Parse(text, origin: new("--axis")))];
 }

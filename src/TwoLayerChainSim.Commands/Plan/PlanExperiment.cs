@@ -27,6 +27,8 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
 
     public override IReadOnlyList<PlannedRun> Runs => Study.Points;
 
+    public override Legend Legend => field ??= Legend.OfLastVariant(Scenario);
+
     public override bool IsSearch => true;
 
     public override IReadOnlyList<string> SweptKeys =>
@@ -91,7 +93,7 @@ internal sealed class PlanExperiment(ResolvedScenario scenario, TimeProvider clo
         var runs =
             from result in results.Folder.Results()
             where result.Run.Swept.Any(swept => swept.Value == PlanVariation.Unchanged.Name)
-            select (Study.ScenarioOf(chosen).Settings, result.Activity?.TraceWaits);
+            select (Study.ScenarioOf(chosen), result.Activity?.TraceWaits);
         return content with { Answer = content.Answer.With(TraceText.ListCaveats(runs)) };
     }
 

@@ -36,6 +36,15 @@ internal sealed class KeyBinder(KeyTable table, DiagnosticList diagnostics)
     /// <summary>The written value of each key, in table order; null for a key that is not set.</summary>
     public IReadOnlyList<WrittenValue?> Written => _written;
 
+    /// <summary>Returns a binder with the same values, whose later values and errors are its own.</summary>
+    public KeyBinder Copy(DiagnosticList ownDiagnostics)
+    {
+        var copy = new KeyBinder(table, ownDiagnostics) { OtherNames = OtherNames, OuterOverrides = OuterOverrides };
+        _written.CopyTo(copy._written, 0);
+        copy._ofEnvironment.UnionWith(_ofEnvironment);
+        return copy;
+    }
+
     /// <summary>Binds what resolved values state, and their overlays, so that they can be resolved again.</summary>
     public void BindResolved(IEnumerable<ResolvedValue> values)
     {

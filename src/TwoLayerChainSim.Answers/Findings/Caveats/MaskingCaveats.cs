@@ -49,7 +49,7 @@ internal static class MaskingCaveats
             let privacy = point.Settings.World.Privacy
             orderby largest descending
             select $"In {point.Label}, secure aggregation cut {perRun:#,0} of a run's update values to "
-                + $"±{privacy.Clip}, which can cost accuracy. {AdviseOnClipping(privacy, largest)}";
+                + $"±{privacy.Clip}, which can cost accuracy. {AdviseOnClipping(point, largest)}";
         return
         [
             .. Caveat.From(CaveatKind.ValuesClipped, clippings.Take(1)),
@@ -58,8 +58,9 @@ internal static class MaskingCaveats
         ];
     }
 
-    private static string AdviseOnClipping(PrivacyOptions privacy, double largestChange)
+    private static string AdviseOnClipping(ObservedPoint point, double largestChange)
     {
+        var privacy = point.Settings.World.Privacy;
         if (privacy.Noise != PrivacyNoise.None)
         {
             return "The noise causes this, and grows with privacy.clip; raise privacy.epsilon or set privacy.group=0.";
@@ -75,7 +76,8 @@ internal static class MaskingCaveats
         var needed = 2 * Math.Max(largestChange, privacy.Clip);
         var powerOfTen = Math.Pow(10, Math.Floor(Math.Log10(needed)));
         var rounded = Math.Ceiling(needed / powerOfTen) * powerOfTen;
-        return $"Try --set privacy.clip={Math.Min(rounded, maximum):0.######}.";
+        var clip = $"{Math.Min(rounded, maximum):0.######}";
+        return $"Try {KeyAdvice.Format("privacy.clip", clip, point.Run.Scenario)}.";
     }
 
     private static string Name(ObservedPoint point) =>

@@ -51,7 +51,7 @@ internal static class NetworkCaveats
         return slowest is null
             ? string.Empty
             : $"With Linux's default TCP window, one connection carries as little as {slowest / 1e6:0} Mbit/s "
-                + "between these sites; try --set backbone.tcp-window=4MiB.";
+                + $"between these sites; try {KeyAdvice.Format("backbone.tcp-window", "4MiB", scenario)}.";
     }
 
     private static string DescribeCloseSites(ResolvedScenario scenario, WorldOptions world)

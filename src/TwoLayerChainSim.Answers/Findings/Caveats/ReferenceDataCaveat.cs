@@ -23,8 +23,9 @@ internal static class ReferenceDataCaveat
         }
 
         var modest = Math.Max(1, Rounding.Nearest(ModestShare * CountSamplesPerSite(richest)));
+        var change = KeyAdvice.Format("learning.validation-samples", modest, richest.Run.Scenario);
         var text = $"The defence rests on clean samples at the sites, {100 * MeasureShare(richest):0} % as many as the "
-            + $"devices have. Test it with fewer: --set learning.validation-samples={modest}.";
+            + $"devices have. Test it with fewer: {change}.";
         return Caveat.From(CaveatKind.ReferenceData, text);
     }
 

@@ -2,6 +2,7 @@ using TwoLayerChainSim.Answers.Findings.Failures;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Scenarios;
 using TwoLayerChainSim.Scenarios.Settings;
+using TwoLayerChainSim.Studies.Grids;
 
 namespace TwoLayerChainSim.Answers.Findings.Caveats;
 
@@ -27,7 +28,7 @@ internal static class RejectionCaveat
 
         // Without the check, attackers would do more harm than the rejections do.
         var needsCheck = searchesAttacks || all.Any(IsAttacked);
-        var switches = needsCheck ? "" : $", or use {Phrases.Join(failed.Select(FindSwitch).Distinct())}";
+        var switches = needsCheck ? "" : $", or use {Phrases.Join(ListSwitches(failed))}";
         string Word(string subject) => $"The update check distorts {subject}: it rejects {shares} % of honest updates "
             + $"{reason}. {remedy}{switches}.";
 
@@ -56,27 +57,34 @@ internal static class RejectionCaveat
         return "Raise learning.validation-samples";
     }
 
-    private static (string Reason, string Remedy) Explain(
-        RejectionGround ground, ObservedPoint[] failed) => ground switch
-    {
-        RejectionGround.TooLong => ("as too long", "Raise aggregation.norm-bound"),
-        RejectionGround.AgainstReference => ("for their direction", SuggestForDirection(failed)),
-        RejectionGround.Copy => ("as copies, because they are so alike", "Lower learning.batch-size"),
-        RejectionGround.RaisesLoss => ("for raising the loss", "Replace roni by reference"),
-        RejectionGround.AgainstMedian => ("for their direction", "Lower aggregation.cosine-threshold"),
-        RejectionGround.ForeignWatermark => ("as copies", "Lower aggregation.watermark-snr"),
-        _ => ("with the attackers in their groups", "Lower privacy.group"),
-    };
+    private static (string Reason, string Remedy) Explain(RejectionGround ground, ObservedPoint[] failed) =>
+        ground switch
+        {
+            RejectionGround.TooLong => ("as too long", "Raise aggregation.norm-bound"),
+            RejectionGround.AgainstReference => ("for their direction", SuggestForDirection(failed)),
+            RejectionGround.Copy => ("as copies, because they are so alike", "Lower learning.batch-size"),
+            RejectionGround.RaisesLoss => ("for raising the loss", "Replace roni by reference"),
+            RejectionGround.AgainstMedian => ("for their direction", "Lower aggregation.cosine-threshold"),
+            RejectionGround.ForeignWatermark => ("as copies", "Lower aggregation.watermark-snr"),
+            _ => ("with the attackers in their groups", "Lower privacy.group"),
+        };
 
-    /// <summary>Returns the option that turns a point's update check off.</summary>
-    private static string FindSwitch(ObservedPoint point)
+    /// <summary>Lists the changes that turn the update checks of some points off.</summary>
+    private static IEnumerable<string> ListSwitches(ObservedPoint[] failed) =>
+        from point in failed
+        group point.Run.Scenario by FindKeyOfCheck(point) into same
+        select same.Key is null ? "--as-published" : KeyAdvice.Format(same.Key, "none", same);
+
+    /// <summary>Returns the key of a point's update check; null if the comparison added that check.</summary>
+    private static string? FindKeyOfCheck(ObservedPoint point)
     {
+        const string CommonKey = "aggregation.check";
         if (!SetupText.HasCommonCheck(point))
         {
-            return "--set two-layer.quality-check=none";
+            return "two-layer.quality-check";
         }
 
-        var isAdded = point.Settings.Compare.Defence == CompareDefence.Same;
-        return isAdded ? "--as-published" : "--set aggregation.check=none";
+        var isOfVariant = point.Run.Scenario.FindVariantOf(CommonKey) is not null;
+        return point.Settings.Compare.Defence == CompareDefence.Same && !isOfVariant ? null : CommonKey;
     }
 }

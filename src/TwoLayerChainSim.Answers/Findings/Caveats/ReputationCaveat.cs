@@ -59,7 +59,8 @@ internal static class ReputationCaveat
             return string.Empty;
         }
 
-        return $"To admit all, use {string.Join(' ', keys.Select(key => $"--set {key}=0"))}.";
+        var changes = keys.Select(key => KeyAdvice.Format(key, 0, affected.Select(point => point.Run.Scenario)));
+        return $"To admit all, use {string.Join(' ', changes)}.";
     }
 
     private static string DescribeAttackers(ImmutableArray<ObservedPoint> points)

@@ -14,15 +14,17 @@ internal static class FailureAdvice
         var byCause = points.ToLookup(point => point.FindCause());
         if (byCause.Contains(FailureCause.ServerDown))
         {
-            yield return new Caveat(CaveatKind.Standby, $"{StatusText.StandbyAdvice}.");
+            var stopped = byCause[FailureCause.ServerDown].Select(point => point.Run.Scenario);
+            yield return new Caveat(CaveatKind.Standby, $"{StatusText.AdviseOnStandby(stopped)}.");
         }
 
-        if (byCause[FailureCause.HugeUpdate].Any(CanUseMedian))
+        var ruined = byCause[FailureCause.HugeUpdate].Where(CanUseMedian).Select(point => point.Run.Scenario);
+        if (ruined.Any())
         {
             yield return new Caveat(
                 CaveatKind.RuinedMean,
                 "Consensus makes all sites agree on the mean, even on a ruined one. A median ignores the huge update: "
-                    + "try --set aggregation.rule=median.");
+                    + $"try {KeyAdvice.Format("aggregation.rule", "median", ruined)}.");
         }
 
         var broken = byCause[FailureCause.TooManyFaultySites];

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Schemes.Chains;
+using TwoLayerChainSim.Scenarios;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Settings;
 using TwoLayerChainSim.Studies.Statistics;
@@ -8,10 +9,11 @@ namespace TwoLayerChainSim.Answers.Findings.Failures;
 /// <summary>The sentences that open an answer: which designs did not work, why, and what held.</summary>
 internal static class StatusText
 {
-    /// <summary>The way out for a design that stops with its server.</summary>
-    public const string StandbyAdvice = "For a standby that takes over at once, add --set network.servers-fail=false";
-
     private const int MaxDesigns = 4;
+
+    /// <summary>Returns the way out for a design that stops with its server.</summary>
+    public static string AdviseOnStandby(params IEnumerable<ResolvedScenario> points) =>
+        $"For a standby that takes over at once, add {KeyAdvice.Format("network.servers-fail", "false", points)}";
 
     /// <summary>Describes each kind of failure, the worst first, and then the chains that held.</summary>
     public static string Describe(ImmutableArray<ObservedPoint> points)

@@ -38,7 +38,7 @@ internal sealed class TargetAnswer(PlanStudy study, PlanResult result, SurveyDec
 
     private StudyAnswer BuildLostServer()
     {
-        var standby = HintUnlessChosen(Study, "network.servers-fail", $"{StatusText.StandbyAdvice}. ");
+        var standby = HintUnlessChosen(Study, "network.servers-fail", $"{StatusText.AdviseOnStandby()}. ");
         var advice = new Caveat(CaveatKind.CutOff, $"{standby}A blockchain such as FLchain needs no standby.");
         var table = Tables.ExcerptAround(State.Candidates[0], Tables.Brief);
         return new(DescribeLostServer(Study), table) { Findings = [advice] };

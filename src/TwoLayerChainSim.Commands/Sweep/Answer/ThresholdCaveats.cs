@@ -28,8 +28,9 @@ internal static class ThresholdCaveats
     private static string DescribeOtherThreshold(string key, PlannedRun[] runs, MetricTable table)
     {
         var selecting = runs.Where(run => run.Scenario.Uses(key) && run.Scenario[key].Value.Number > 0);
+        var change = KeyAdvice.Format(key, 0, selecting.Select(run => run.Scenario));
         return Sum(table, "excluded_malicious", selecting) > 0
-            ? $"At a threshold of 0, a second threshold still keeps attackers out; turn it off with --set {key}=0."
+            ? $"At a threshold of 0, a second threshold still keeps attackers out; turn it off with {change}."
             : string.Empty;
     }
 

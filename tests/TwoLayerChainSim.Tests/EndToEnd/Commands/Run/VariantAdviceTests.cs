@@ -1,0 +1,144 @@
+using System.Text.RegularExpressions;
+using TwoLayerChainSim.Answers.Figures.Data;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>A user's variant under options and advice, and in the files that a command writes for the next.</summary>
+[Trait("Category", "EndToEnd")]
+public class VariantAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
+{
+    private const string Deployment = """
+        total-devices: 24
+        episodes: 1
+        replications: 1
+        network.mec-nodes: 8
+        backbone.rate: 20 Mbit/s
+        learning: {mode: timing-only, parameters: 250000}
+
+        """;
+
+    private const string TwoVariants = "compare.variants: {Aa: {compression.bits: 8}, Bb: {compression.keep: 0.5}}";
+
+    [Theory]
+    [InlineData("Aa", "Aa", "aa bb flchain")]
+    [InlineData("flchain", "FLchain", "aa bb flchain two-layer")]
+    [InlineData("two-layer-tuned", "two-layer tuned", "aa bb flchain two-layer-tuned")]
+    public void The_advice_for_one_design_keeps_the_other_variants(string design, string name, string all)
+    {
+        var file = Save(TwoVariants);
+        var plan = Ask($"plan --shards 1 --designs {design}", file);
+        var advice = plan.GetPath("recommended.yaml");
+        var (before, after) = (Ask("sweep --shards 1 --episodes 1", file), Ask("sweep --episodes 1", advice));
+        var run = Ask("run --episodes 1", advice);
+
+        Assert.DoesNotContain("takes the last", plan.Result.Error);
+        Assert.StartsWith($"An episode of {name} takes", run.Text, StringComparison.OrdinalIgnoreCase);
+        Assert.Equal(Ask($"run --shards 1 --designs {design}", file).Measure("delay"), run.Measure("delay"));
+        Assert.Equal(all.Split(' '), after.ReadRows("summary.csv").Select(row => row["scheme"]).Distinct().Order());
+        Assert.Equal(before.Measure("delay", ("scheme", "bb")), after.Measure("delay", ("scheme", "bb")));
+    }
+
+    [Fact]
+    public void A_saved_attack_has_the_name_and_the_keys_of_the_variant()
+    {
+        var stress = Ask("stress --quick", Save("compare.variants: {Our way: {scheme: flchain, consensus: raft}}"));
+
+        var run = Ask("run", Directory.GetFiles(stress.GetPath("attacks"))[0]);
+
+        Assert.Contains("Our way", run.Text);
+        Assert.Contains("consensus: raft", run.Config);
+        Assert.DoesNotContain("has no effect", run.Result.Error);
+    }
+
+    [Theory]
+    [InlineData("run", "compression.bits: 8", "--set compression.bits=4")]
+    [InlineData("run", "voters: 2", "--voters 1")]
+    [InlineData("run", "shards: 2", "--set gmuc.shards=1")]
+    [InlineData("run", "scheme: flchain, consensus: raft", "--set flchain.consensus=hotstuff")]
+    [InlineData("compare", "model-size: 2MB", "--parameters 1000")]
+    [InlineData("sweep", "compression.bits: 8", "--axis compression.bits=2,4")]
+    public void An_option_changes_a_variant_without_rivals(string command, string keys, string option)
+    {
+        var scheme = keys.Contains("flchain") ? "scheme: flchain" : "";
+
+        var changed = Ask($"{command} {option}", Save($"compare.variants: {{Mine: {{{keys}}}}}"));
+        var plain = Ask($"{command} {option}", Save($"compare.variants: {{Mine: {{{scheme}}}}}"));
+
+        Assert.Matches(@"note: the options replace \S+ in 'Mine'", changed.Result.Error);
+        Assert.DoesNotContain("has no effect", changed.Result.Error);
+        Assert.Equal(plain.Measure("delay"), changed.Measure("delay"));
+        Assert.Equal(changed.Measure("delay"), Ask(command, changed.GetPath("config.yaml")).Measure("delay"));
+    }
+
+    [Theory]
+    [InlineData("sweep --designs flchain,Mine")]
+    [InlineData("compare --ablation")]
+    public void A_variant_keeps_its_keys_beside_rivals(string command)
+    {
+        var file = Save("compare.variants: {Mine: {compression.bits: 8}}");
+        double MeasureMine(string option) => Ask(command + option, file).Measure("delay", ("scheme", "mine"));
+
+        Assert.Equal(MeasureMine(""), MeasureMine(" --set compression.bits=16"));
+    }
+
+    [Fact]
+    public void Advice_works_where_it_says()
+    {
+        const string Cause = "The update check distorts";
+        const string Options = "--sites 4 --devices 12 --episodes 2 --replications 1 --set learning.model=softmax "
+            + "--set learning.test-samples=200 --set aggregation.norm-bound=0.1 "
+            + "--variant Mine:~scheme=central,aggregation.check=";
+        string AskText(string command, string end) => CommandReply.Ask($"{command} {Options}{end}", NewFolder()).Text;
+
+        var option = Regex.Match(AskText("run", "reference"), $@"{Cause} .*?, or use (--set \S+=none)\.").Groups[1];
+
+        Assert.True(option.Success);
+        Assert.DoesNotContain(Cause, AskText("run", $"reference {option}"));
+        Assert.Contains(
+            "or use aggregation.check=none in the variant Mine.", AskText("sweep --designs flchain", "reference"));
+        Assert.DoesNotContain(Cause, AskText("sweep --designs flchain", "none"));
+    }
+
+    [Theory]
+    [InlineData("scheme=central,shards=2", "'M': shards: warning: gmuc.chains: has no effect on vanilla-plain")]
+    [InlineData("scheme=central,voters=3", "'M': warning: two-layer.lmuc-committee: has no effect on vanilla-plain")]
+    [InlineData("validators=1,consensus.leader=elected", "'M': warning: consensus.leader: has no effect, because")]
+    [InlineData("scheme=flchain,shards=2,tasks=2,model-size=1MB,crashed=1", "^$")]
+    public void A_key_that_its_design_ignores_is_named_whatever_the_other_variants_read(string keys, string expected)
+    {
+        foreach (var command in new[] { "compare", "sweep", "stress" })
+        {
+            var variants = $"--variant Other:~voters=3,shards=2 --variant M:~{keys}";
+
+            var reply = CommandReply.Ask($"{command} --sites 8 {variants} --dry-run", NewFolder());
+
+            Assert.Matches(expected, reply.Accepted.Error);
+            Assert.DoesNotContain("Other", reply.Result.Error);
+        }
+    }
+
+    [Fact]
+    public void The_figures_of_a_plan_have_the_name_and_the_colour()
+    {
+        var plan = Ask("plan --designs Aa --shards 1,2 --deadline 1min --quick", Save(TwoVariants));
+        string Read(string figure) => File.ReadAllText(plan.GetPath($"figures/{figure}.svg"));
+
+        Assert.Contains("Aa: as planned", Read("deadline"));
+        Assert.All([Read("shards"), Read("throughput-by-shards")], figure =>
+        {
+            Assert.Contains(SchemeStyle.ListColorsOfVariant("Aa").First(), figure);
+            Assert.Matches(">Aa[:<]", figure);
+        });
+    }
+
+    private string NewFolder() => scratch.NewFolder();
+
+    private CommandReply Ask(string command, string file) => CommandReply.Ask(command, NewFolder(), file);
+
+    private string Save(string text)
+    {
+        var path = Path.Combine(NewFolder(), "mine.yaml");
+        File.WriteAllText(path, Deployment + text);
+        return path;
+    }
+}
