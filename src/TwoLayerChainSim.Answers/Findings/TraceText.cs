@@ -91,7 +91,7 @@ internal static class TraceText
 
         var source = worlds[0].GetOwnersOf(traces) switch
         {
-            TraceOwners.ListedDevices or TraceOwners.TableDevices =>
+            TraceOwners.ListedDevices or TraceOwners.TableDevices or TraceOwners.MovingNodes =>
                 $"Each device replays its own trace of {traces.FileName}",
             TraceOwners.TableSites or TraceOwners.NetworkSites =>
                 $"Each device replays its site's trace of {traces.FileName}",
@@ -111,7 +111,8 @@ internal static class TraceText
             { WentOffline: true } => "which was offline at rate 0",
             _ => $"whose {link} was at rate 0",
         };
-        var isOwn = world.GetOwnersOf(world.MeasuredRates) is TraceOwners.ListedDevices or TraceOwners.TableDevices;
+        var isOwn = world.GetOwnersOf(world.MeasuredRates)
+            is TraceOwners.ListedDevices or TraceOwners.TableDevices or TraceOwners.MovingNodes;
         var device = isOwn ? "device" : "a device with trace";
         var wait = $"An episode waited {Format(transfer.Seconds, "s")} for {device} {UserText.Quote(transfer.Trace)}, "
             + $"{cause}.";

@@ -1,9 +1,11 @@
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.World;
 using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Backbone;
 using TwoLayerChainSim.Model.World.Geometry;
 using TwoLayerChainSim.Model.World.Traces;
 using TwoLayerChainSim.Scenarios.Files.GraphMl;
+using TwoLayerChainSim.Scenarios.Files.Movement;
 using TwoLayerChainSim.Scenarios.Files.Networks;
 using TwoLayerChainSim.Scenarios.Files.Positions;
 using TwoLayerChainSim.Scenarios.Files.Traces;
@@ -12,7 +14,7 @@ namespace TwoLayerChainSim.Scenarios.Resolving;
 
 /// <summary>
 /// The cached content of the files that describe a scenario's sites and devices: <c>backbone.file</c>,
-/// <c>network.device-file</c> and <c>devices.trace-file</c>.
+/// <c>network.device-file</c>, <c>devices.trace-file</c> and the ids of <c>movement.trace-file</c>.
 /// </summary>
 /// <remarks>
 /// While a scenario is being read, an invalid file is ignored; its error is reported when the runs are prepared.
@@ -26,10 +28,14 @@ internal static class PositionFiles
     public const string SiteListWord = "site-list";
 
     public const string DeviceKey = "network.device-file";
+    public const string MovementKey = "movement.trace-file";
 
     private static readonly FileCache<NetworkFile> Networks = new(NetworkFile.Read);
     private static readonly FileCache<DeviceList> DeviceLists = new(DeviceListReader.ReadFile);
     private static readonly FileCache<DeviceTraces> Traces = new(DeviceTraceTable.ReadFile);
+
+    private static readonly FileCache<NodeNames?> MovingNodes =
+        new((path, names) => MovementTraceReader.ReadFile(path, map: null, names).Ids);
 
     /// <summary>Returns the content of the file that a value of <c>backbone.file</c> names.</summary>
     /// <exception cref="Exception">An exception for which <see cref="IsFileError"/> is true.</exception>
@@ -44,8 +50,8 @@ internal static class PositionFiles
     public static DeviceTraces ReadTraces(ScenarioValue file) => Traces.Read(file);
 
     /// <summary>Returns true for the exceptions that an invalid or unreadable file causes.</summary>
-    public static bool IsFileError(Exception exception) =>
-        exception is GraphMlException or FormatException or IOException or UnauthorizedAccessException;
+    public static bool IsFileError(Exception exception) => exception
+        is GraphMlException or TraceException or FormatException or IOException or UnauthorizedAccessException;
 
     /// <summary>Returns true if a value of <c>backbone.file</c> names a valid list of sites.</summary>
     public static bool IsSiteList(ScenarioValue file) => TryReadNetwork(file)?.Sites is not null;
@@ -84,8 +90,19 @@ internal static class PositionFiles
         };
     }
 
+    /// <summary>Returns the world with the ids of its movement trace. It must have all its other files.</summary>
+    /// <param name="file">The value of <c>movement.trace-file</c>.</param>
+    public static WorldOptions AddMovingNodes(WorldOptions world, ScenarioValue file)
+    {
+        // A trace may be large, so it is read here only if there is something to join it to.
+        var hasNames = world is not { Learning.Table: null, DeviceList: null, DeviceTraces: null, BackboneFile: null };
+        return hasNames && world.Movement.Model == MovementModel.Trace
+            ? world with { MovingNodes = TryRead(file, MovingNodes.Read) }
+            : world;
+    }
+
     /// <summary>Returns a file's content; null if the value names no file or the file is invalid.</summary>
-    private static T? TryRead<T>(ScenarioValue file, Func<ScenarioValue, T> read)
+    private static T? TryRead<T>(ScenarioValue file, Func<ScenarioValue, T?> read)
         where T : class
     {
         try

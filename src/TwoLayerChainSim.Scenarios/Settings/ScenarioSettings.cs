@@ -313,6 +313,7 @@ internal sealed record ScenarioSettings
         };
         world = FitValidators(world, settings);
         world = TargetedClasses.Resolve(DataFiles.AddTo(world, GetValue), GetValue);
+        world = PositionFiles.AddMovingNodes(world, GetValue(PositionFiles.MovementKey).Value);
         world = SharedNames.Join(world, GetValue(Flag.Network.Key).Value);
         return settings with
         {

@@ -60,8 +60,9 @@ public sealed class SimulatedWorld
             && !options.Movement.Moves;
         _taskByDevice = WorldLayout.AssignTasks(Topology, tasksByCell);
         var areas = WorldLayout.CreateMovementAreas(options, Topology, _taskByDevice, AreInReach);
+        var paths = OwnTraces.ArrangePaths(options, Topology, streams);
         DevicePositions = new DevicePositions(
-            simulator, Topology, WorldLayout.GetPlacement(options), options.Movement, areas, options.Trace, streams);
+            simulator, Topology, WorldLayout.GetPlacement(options), options.Movement, areas, paths, streams);
 
         // Networks and the resources of nodes.
         Checkers = new EntryCheckers(simulator, options);

@@ -46,7 +46,7 @@ internal static class TableOwners
         var drawn = Draw(topology.PhysicalDeviceCount, table.DeviceCount, random);
         if (options.ListsDevicesOfTable)
         {
-            var owners = new NameIndex(table.DeviceNames);
+            var owners = new NodeNames(table.DeviceNames);
             return [.. devices.Select(device => owners.Find(device.Listed!.Id!)!.Value)];
         }
 

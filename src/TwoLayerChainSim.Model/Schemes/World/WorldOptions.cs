@@ -7,6 +7,7 @@ using TwoLayerChainSim.Model.Learning.Compression;
 using TwoLayerChainSim.Model.Learning.Privacy;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.World;
+using TwoLayerChainSim.Model.World.Backbone;
 using TwoLayerChainSim.Model.World.Geometry;
 using TwoLayerChainSim.Model.World.Traces;
 
@@ -48,6 +49,12 @@ public sealed record WorldOptions
 
     /// <summary>The things whose names the ids of <see cref="DeviceTraces"/> are.</summary>
     internal TraceOwners TraceOwners { get; init; }
+
+    /// <summary>The ids of the movement trace; null if it has none, or no other file has names.</summary>
+    internal NodeNames? MovingNodes { get; init; }
+
+    /// <summary>The things whose names the <see cref="MovingNodes"/> have.</summary>
+    internal TraceOwners MovementOwners { get; init; }
 
     /// <summary>True if each id of <see cref="DeviceList"/> names a device of the training table.</summary>
     internal bool ListsDevicesOfTable { get; init; }

@@ -1,9 +1,6 @@
 namespace TwoLayerChainSim.Model.World.Backbone;
 
-/// <summary>The names by which users know the nodes of a backbone. Each name stands for one node.</summary>
-/// <remarks>
-/// No name is a whole number, because a whole number stands for a MEC node. Every name is one printable line.
-/// </remarks>
+/// <summary>The names by which users know the nodes of a backbone, or the devices or traces of a file.</summary>
 internal sealed class NodeNames
 {
     /// <summary>The dash between the ends in the name of a link.</summary>
@@ -13,19 +10,20 @@ internal sealed class NodeNames
     private const string Modified = "đðħıłø";
     private const string Unmodified = "ddhilo";
 
-    private readonly BackboneGraph _graph;
+    private readonly BackboneGraph? _graph;
     private readonly string[] _names;
-    private readonly Lazy<ILookup<string, int>> _nodesByFoldedName;
 
+    /// <summary>Takes names as a file writes them. They may be numbers, and may repeat.</summary>
+    public NodeNames(IEnumerable<string> names) => _names = [.. names];
+
+    /// <summary>Gives each node a name of its own, which is one printable line.</summary>
+    /// <remarks>No name is a whole number, because a whole number stands for a MEC node.</remarks>
     public NodeNames(BackboneGraph graph)
     {
         _graph = graph;
         var labels = graph.Nodes.ToLookup(GetLabel);
         var ids = graph.Nodes.ToLookup(node => MakePrintable(node.Name));
         _names = [.. graph.Nodes.Select(ChooseName)];
-        _nodesByFoldedName = new(() => Enumerable.Range(0, _names.Length)
-            .SelectMany(node => ListSpellings(node).Select(Fold).Distinct().Select(text => (text, node)))
-            .ToLookup(pair => pair.text, pair => pair.node));
 
         string ChooseName(BackboneNode node, int index)
         {
@@ -43,6 +41,15 @@ internal sealed class NodeNames
             return IsNumber(id) ? JoinLabelAndId(node) : id;
         }
     }
+
+    public IReadOnlyList<string> All => _names;
+
+    private ILookup<string, int> NodesByName =>
+        field ??= Enumerable.Range(0, _names.Length).ToLookup(node => _names[node]);
+
+    private ILookup<string, int> NodesByFoldedName => field ??= Enumerable.Range(0, _names.Length)
+        .SelectMany(node => ListSpellings(node).Select(Fold).Distinct().Select(text => (text, node)))
+        .ToLookup(pair => pair.text, pair => pair.node);
 
     /// <summary>Returns the label of a node if it is unique, and otherwise a name that contains its id.</summary>
     public string this[int node] => _names[node];
@@ -83,8 +90,12 @@ internal sealed class NodeNames
     /// </summary>
     public ImmutableArray<int> FindAll(string name)
     {
-        var node = _graph.Find(name) ?? Array.IndexOf(_names, name);
-        return node >= 0 ? [node] : [.. _nodesByFoldedName.Value[Fold(name)]];
+        if (_graph?.Find(name) is { } node)
+        {
+            return [node];
+        }
+
+        return [.. NodesByName.Contains(name) ? NodesByName[name] : NodesByFoldedName[Fold(name)]];
     }
 
     /// <summary>Returns the names of a link's ends in an order that does not depend on the file.</summary>
@@ -96,6 +107,11 @@ internal sealed class NodeNames
     /// <summary>Returns the texts by which a user may know a node.</summary>
     public IEnumerable<string> ListSpellings(int node)
     {
+        if (_graph is null)
+        {
+            return [_names[node]];
+        }
+
         var named = _graph.Nodes[node];
         var id = MakePrintable(named.Name);
         string?[] spellings = [_names[node], GetLabel(named), JoinLabelAndId(named), id, $"node #{id}"];

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Model.World.Backbone;
 using TwoLayerChainSim.Model.World.Movement;
 
 namespace TwoLayerChainSim.Model.World;
@@ -17,17 +18,17 @@ public sealed class MovementTrace
     /// </summary>
     /// <param name="nodes">The waypoints of each node in order of time, at least one.</param>
     /// <param name="map">The projection of the sites' map, for a trace in degrees; null for a map of its own.</param>
-    internal MovementTrace(IReadOnlyList<IReadOnlyList<Waypoint>> nodes, Func<GeoLocation, Position>? map = null)
+    /// <param name="ids">The id of each node; null for a format without ids.</param>
+    internal MovementTrace(
+        IReadOnlyList<IReadOnlyList<Waypoint>> nodes, Func<GeoLocation, Position>? map = null, string[]? ids = null)
     {
         IsInDegrees = TraceUnits.AreDegrees(nodes);
         IsOnMap = IsInDegrees && map is not null;
         nodes = IsInDegrees ? TraceUnits.ToMetres(nodes, map) : nodes;
         _startSeconds = nodes.Min(node => node[0].Seconds);
-        _nodes =
-        [
-            .. nodes.OrderByDescending(node => node[^1].Seconds - node[0].Seconds)
-                .Select(node => node.ToImmutableArray()),
-        ];
+        var sorted = nodes.Index().OrderByDescending(node => node.Item[^1].Seconds - node.Item[0].Seconds).ToArray();
+        _nodes = [.. sorted.Select(node => node.Item.ToImmutableArray())];
+        Ids = ids is null ? null : new NodeNames(sorted.Select(node => ids[node.Index]));
         Position[] positions = [.. _nodes.SelectMany(node => node).Select(waypoint => waypoint.Position)];
         var west = positions.Min(position => position.XMetres);
         var south = positions.Min(position => position.YMetres);
@@ -35,6 +36,17 @@ public sealed class MovementTrace
         HeightMetres = positions.Max(position => position.YMetres) - south;
         _centre = new Position(west + (WidthMetres / 2), south + (HeightMetres / 2));
     }
+
+    private MovementTrace(MovementTrace whole, IEnumerable<int> nodes)
+    {
+        _nodes = [.. nodes.Select(node => whole._nodes[node])];
+        (_centre, _startSeconds) = (whole._centre, whole._startSeconds);
+        (IsInDegrees, IsOnMap) = (whole.IsInDegrees, whole.IsOnMap);
+        (WidthMetres, HeightMetres) = (whole.WidthMetres, whole.HeightMetres);
+    }
+
+    /// <summary>The ids of the nodes in their order; null without ids.</summary>
+    internal NodeNames? Ids { get; }
 
     /// <summary>What the reader skipped or ignored.</summary>
     internal ReadReport Report { get; init; } = new("trace");
@@ -81,6 +93,9 @@ public sealed class MovementTrace
                 waypoint.Position.XMetres - _centre.XMetres + area.Centre.XMetres,
                 waypoint.Position.YMetres - _centre.YMetres + area.Centre.YMetres),
         });
+
+    /// <summary>Returns the paths with these ids in their order, on the map and the clock of the whole trace.</summary>
+    internal MovementTrace Select(IEnumerable<string> ids) => new(this, ids.Select(id => Ids!.Find(id)!.Value));
 
     /// <summary>Lists the recorded positions of the nodes that so many devices follow.</summary>
     internal IEnumerable<Position> ListPositions(int devices) =>

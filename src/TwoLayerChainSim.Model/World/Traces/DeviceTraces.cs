@@ -27,12 +27,15 @@ internal sealed record DeviceTrace(string Id, int Line, long PeriodNanoseconds)
 /// <summary>The things in another input file after which the traces are named.</summary>
 internal enum TraceOwners
 {
-    /// <summary>Nothing, so that devices draw their traces.</summary>
+    /// <summary>Nothing, so that devices draw their traces, and follow the nodes that were recorded longest.</summary>
     None,
     ListedDevices,
     TableDevices,
     TableSites,
     NetworkSites,
+
+    /// <summary>The nodes of a movement trace, if no other file names them.</summary>
+    MovingNodes,
 }
 
 /// <summary>The traces of one file. All or none of them have rates, and all or none have online times.</summary>
@@ -71,13 +74,11 @@ internal sealed class DeviceTraces(string fileName, ImmutableArray<DeviceTrace> 
     /// <summary>The mean share of the time in which a device is online.</summary>
     public double OnlineShare => traces.Average(trace => trace.Online?.Mean ?? 1);
 
-    public string[] Ids => field ??= [.. traces.Select(trace => trace.Id)];
-
-    public NameIndex Index => field ??= new(Ids);
+    public NodeNames Ids => field ??= new(traces.Select(trace => trace.Id));
 
     public DeviceTrace? Find(ListedDevice device) => ByLine?[device.Line] ?? (device.Id is { } id ? Find(id) : null);
 
-    public DeviceTrace? Find(string id) => Index.Find(id) is { } index ? traces[index] : null;
+    public DeviceTrace? Find(string id) => Ids.Find(id) is { } index ? traces[index] : null;
 
     private RateSummary Summarise(Func<DeviceTrace, StepCurve> getCurve)
     {

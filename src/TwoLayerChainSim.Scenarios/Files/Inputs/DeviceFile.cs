@@ -44,12 +44,20 @@ internal static class DeviceFile
             return world;
         }
 
-        if (!world.HasCellsAtSites || world.Trace is not null)
+        if (!world.HasMap)
         {
             throw CreateError(
                 scenario,
                 "listed devices need cells at real positions: a backbone.file in which every site has a position, "
-                + "backbone.cells-at-sites true, and a movement.model other than trace");
+                + "and backbone.cells-at-sites true");
+        }
+
+        if (world.Trace is { } trace && (!trace.IsOnMap || trace.Ids is null))
+        {
+            throw CreateError(
+                scenario,
+                $"listed devices need a {PositionFiles.MovementKey} that has their ids, and positions in degrees that "
+                + "pass the sites; use such a trace, or another movement.model");
         }
 
         ValidateReplication(scenario, world, replication: 0);
@@ -98,7 +106,9 @@ internal static class DeviceFile
         {
             try
             {
-                var world = scenario.Settings.World with { BackboneGraph = BackboneFile.Load(scenario) };
+                // The listed positions decide the cells, wherever the devices go.
+                var graph = BackboneFile.Load(scenario);
+                var world = scenario.Settings.World with { BackboneGraph = graph, Movement = new() };
                 if (!world.HasCellsAtSites)
                 {
                     return [];
@@ -158,6 +168,12 @@ internal static class DeviceFile
             yield return CreateWarning(
                 "the list gives speeds of movement, but no device moves; set movement.model to random-waypoint or "
                 + "gauss-markov, with a movement.speed above 0");
+        }
+
+        if (world.Trace is not null && list.Devices.Any(device => device.MetresPerSecond > 0))
+        {
+            yield return CreateWarning(
+                $"ignored the list's speeds of movement, because the devices follow {PositionFiles.MovementKey}");
         }
 
         ScenarioDiagnostic CreateWarning(string text) => new(Severity.Warning, scenario[Key].Origin, Key, text);

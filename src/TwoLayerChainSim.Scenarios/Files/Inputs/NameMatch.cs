@@ -29,13 +29,12 @@ internal sealed class NameMatch
         }
     }
 
+    public IReadOnlyList<string> Found => _found;
+
     public bool IsComplete => _missing.Count == 0 && _found.Count > 0;
 
     /// <summary>True if a common name is no number. Files that have nothing in common still share numbers.</summary>
     public bool SharesWords => !_found.All(NodeNames.IsNumber);
-
-    /// <summary>True if the files mean the same things, but some cannot be found.</summary>
-    public bool IsBroken => SharesWords && !IsComplete;
 
     public bool LeavesNamesUnused => _nameByPosition.Count < _known.Names.Count;
 

@@ -9,8 +9,8 @@ using TwoLayerChainSim.Scenarios.Resolving;
 namespace TwoLayerChainSim.Scenarios.Files.Inputs;
 
 /// <summary>
-/// The names that a training table, a network, a list of devices and traces have in common. Things with the same name
-/// are the same thing, so names that match only in part are an error.
+/// The names that a training table, a network, a list of devices, traces and a movement trace have in common. Things
+/// with the same name are the same thing, so names that match only in part are an error.
 /// </summary>
 internal static class SharedNames
 {
@@ -25,11 +25,12 @@ internal static class SharedNames
             world = world with { Sites = world.Sites with { TableNames = places } };
         }
 
-        return world with
+        world = world with
         {
             ListsDevicesOfTable = MatchListedDevices(world)?.IsComplete == true,
-            TraceOwners = FindTraceOwners(world, network),
+            MovementOwners = FindOwners(world, ListMovementIds(world), network),
         };
+        return world with { TraceOwners = FindOwners(world, ListTraceIds(world), network) };
     }
 
     /// <summary>Returns the number of places that a table names in a network; null if it names none there.</summary>
@@ -48,15 +49,18 @@ internal static class SharedNames
     /// <exception cref="InputException">Two files mean the same things, but one lacks some of them.</exception>
     public static void Validate(ResolvedScenario scenario, WorldOptions world)
     {
-        (string Key, NameMatch? Match)[] pairs =
+        // Listed devices have positions, so they cannot follow arbitrary paths.
+        var needsOwnPaths = world.DeviceList is not null || world.MovementOwners != TraceOwners.None;
+        (string Key, NameMatch? Match, bool IsNeeded)[] pairs =
         [
-            (GetNetworkKey(world), MatchPlaces(scenario, world)),
-            (PositionFiles.DeviceKey, MatchListedDevices(world)),
-            (Flag.Traces.Key, MatchTraces(scenario, world)),
+            (GetNetworkKey(world), MatchPlaces(scenario, world), false),
+            (PositionFiles.DeviceKey, MatchListedDevices(world), false),
+            (PositionFiles.MovementKey, MatchMovement(scenario, world), needsOwnPaths),
+            (Flag.Traces.Key, MatchTraces(scenario, world), world.TraceOwners != TraceOwners.None),
         ];
-        foreach (var (key, match) in pairs)
+        foreach (var (key, match, isNeeded) in pairs)
         {
-            if (match is { IsBroken: true })
+            if (match is { IsComplete: false } && (isNeeded || match.SharesWords))
             {
                 throw CreateError(scenario, key, $"{match.Describe()}; {match.DescribeRepair()}");
             }
@@ -116,13 +120,43 @@ internal static class SharedNames
                 "all devices draw their traces at random; use the same ids to give each its own");
         }
 
+        if (MatchMovement(scenario, world) is { IsComplete: false } movement)
+        {
+            yield return Warn(
+                PositionFiles.MovementKey, movement,
+                "the devices follow the nodes that were recorded longest; use the same ids to give each its own path");
+        }
+
         ScenarioDiagnostic Warn(string key, NameMatch match, string consequence) =>
             new(Severity.Warning, scenario[key].Origin, key, $"{match.Describe()}, so {consequence}");
     }
 
-    private static TraceOwners FindTraceOwners(WorldOptions world, ScenarioValue network)
+    /// <summary>Returns the match that joins the movement trace, or comes closest; null if there is none.</summary>
+    public static NameMatch? MatchMovement(ResolvedScenario scenario, WorldOptions world) =>
+        MatchOwners(scenario, world, ListMovementIds(world), world.MovementOwners);
+
+    private static NameMatch? MatchTraces(ResolvedScenario scenario, WorldOptions world) =>
+        MatchOwners(scenario, world, ListTraceIds(world), world.TraceOwners);
+
+    private static TraceIds? ListMovementIds(WorldOptions world) =>
+        world.MovingNodes is { } nodes ? new(Path.GetFileName(world.Movement.TraceFile!), nodes) : null;
+
+    private static TraceIds? ListTraceIds(WorldOptions world)
     {
         if (world.DeviceTraces is not { } traces)
+        {
+            return null;
+        }
+
+        var followed = world.MovementOwners == TraceOwners.None && ListMovementIds(world) is { } movement
+            ? new NameList(movement.File, [.. movement.Ids.All.Take(world.DeviceCount)])
+            : null;
+        return new(traces.FileName, traces.Ids, followed);
+    }
+
+    private static TraceOwners FindOwners(WorldOptions world, TraceIds? traces, ScenarioValue network)
+    {
+        if (traces is null)
         {
             return TraceOwners.None;
         }
@@ -137,59 +171,62 @@ internal static class SharedNames
 
         // Only the nodes that host a site need a trace, which is checked when they are known.
         var nodes = PositionFiles.TryListNodes(network);
-        var namesNodes = nodes is not null && nodes.Places.Any(node => traces.Find(nodes.Names[node]) is not null);
+        var namesNodes = nodes is not null && nodes.Places.Any(node => traces.Ids.Find(nodes.Names[node]) is not null);
         return namesNodes ? TraceOwners.NetworkSites : TraceOwners.None;
     }
 
     /// <summary>Lists the things after which traces may be named, the likeliest first.</summary>
     private static IEnumerable<(TraceOwners Owners, NameMatch Match)> ListTraceMatches(
-        WorldOptions world, DeviceTraces traces)
+        WorldOptions world, TraceIds traces)
     {
         if (ListDevices(world) is { } listed)
         {
-            yield return (TraceOwners.ListedDevices, MatchTraces(listed, traces));
+            yield return (TraceOwners.ListedDevices, traces.Match(listed));
         }
 
         if (world.Learning.Table is { DeviceCount: > 0 } table)
         {
-            yield return (TraceOwners.TableDevices, MatchTraces(new(GetTableFile(world), table.DeviceNames), traces));
+            yield return (TraceOwners.TableDevices, traces.Match(new(GetTableFile(world), table.DeviceNames)));
         }
 
         // The number of a trace is that of a device, not of a site.
         if (world.HasSitesOfTable
-            && MatchTraces(new(GetTableFile(world), world.Sites.TableNames), traces) is { SharesWords: true } sites)
+            && traces.Match(new(GetTableFile(world), world.Sites.TableNames)) is { SharesWords: true } sites)
         {
             yield return (TraceOwners.TableSites, sites);
+        }
+
+        if (traces.Followed is { } followed)
+        {
+            yield return (TraceOwners.MovingNodes, traces.Match(followed));
         }
     }
 
     /// <summary>Returns the match that joins the traces, or comes closest; null if nothing could name them.</summary>
-    private static NameMatch? MatchTraces(ResolvedScenario scenario, WorldOptions world)
+    private static NameMatch? MatchOwners(
+        ResolvedScenario scenario, WorldOptions world, TraceIds? traces, TraceOwners owners)
     {
-        if (world.DeviceTraces is not { } traces)
+        if (traces is null)
         {
             return null;
         }
 
-        if (world.TraceOwners == TraceOwners.NetworkSites)
+        if (owners == TraceOwners.NetworkSites)
         {
             var graph = world.BackboneGraph!;
             var nodes = world.Sites is { Rule: SiteRule.Random, TableNames.IsEmpty: true }
                 ? graph.Places
                 : ListHosts(scenario, world);
-            return MatchTraces(new(Path.GetFileName(world.BackboneFile!), NameNodes(graph, nodes)), traces);
+            return traces.Match(new(Path.GetFileName(world.BackboneFile!), NameNodes(graph, nodes)));
         }
 
         return ListTraceMatches(world, traces).Select(candidate => candidate.Match)
             .OrderByDescending(match => match.IsComplete).ThenByDescending(match => match.SharesWords).FirstOrDefault();
     }
 
-    private static NameMatch MatchTraces(NameList names, DeviceTraces traces) =>
-        new(names, new(traces.FileName, traces.Ids), traces.Index.Find);
-
     private static NameMatch? MatchListedDevices(WorldOptions world) =>
         world.Learning.Table is { DeviceCount: > 0 } table && ListDevices(world) is { } listed
-            ? new(listed, new(GetTableFile(world), table.DeviceNames), new NameIndex(table.DeviceNames).Find)
+            ? new(listed, new(GetTableFile(world), table.DeviceNames), new NodeNames(table.DeviceNames).Find)
             : null;
 
     private static NameMatch? MatchPlaces(ResolvedScenario scenario, WorldOptions world)
@@ -238,4 +275,11 @@ internal static class SharedNames
 
     private static InputException CreateError(ResolvedScenario scenario, string key, string problem) =>
         new([new ScenarioDiagnostic(Severity.Error, scenario[key].Origin, key, problem)]);
+
+    /// <summary>The ids in a file of measurements or of movement.</summary>
+    /// <param name="Followed">The moving nodes that the devices follow, if those may own the traces.</param>
+    private sealed record TraceIds(string File, NodeNames Ids, NameList? Followed = null)
+    {
+        public NameMatch Match(NameList owners) => new(owners, new(File, Ids.All), Ids.Find);
+    }
 }

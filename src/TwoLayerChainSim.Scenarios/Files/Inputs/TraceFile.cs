@@ -1,9 +1,12 @@
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.World;
+using TwoLayerChainSim.Model.Schemes.World.Devices;
 using TwoLayerChainSim.Model.World;
 using TwoLayerChainSim.Model.World.Geometry;
 using TwoLayerChainSim.Model.World.Movement;
+using TwoLayerChainSim.Model.World.Traces;
 using TwoLayerChainSim.Scenarios.Files.Movement;
+using TwoLayerChainSim.Scenarios.Resolving;
 
 namespace TwoLayerChainSim.Scenarios.Files.Inputs;
 
@@ -13,7 +16,7 @@ namespace TwoLayerChainSim.Scenarios.Files.Inputs;
 /// </summary>
 internal static class TraceFile
 {
-    private const string Key = "movement.trace-file";
+    private const string Key = PositionFiles.MovementKey;
     private const string EarlyEnd = "The trace is too short";
 
     /// <summary>The share of a run that the devices may spend outside their records without a caveat.</summary>
@@ -35,7 +38,7 @@ internal static class TraceFile
             var map = world.HasMap ? SiteLayout.CreateProjection(world.BackboneGraph!) : null;
             var names = new ColumnNames(scenario.Settings.Columns);
             var trace = MovementTraceReader.ReadFile(path, map, names);
-            if (trace.IsOnMap && MeasureShareOutOfReach(trace, world, scenario.Seed) == 1)
+            if (trace.IsOnMap && MeasureShareOutOfReach(trace, scenario, world) == 1)
             {
                 trace = MovementTraceReader.ReadFile(path, map: null, names);
             }
@@ -66,7 +69,7 @@ internal static class TraceFile
         {
             yield return new(Severity.Warning, scenario[Key].Origin, Key, DescribeIgnoredSites(trace));
         }
-        else if (trace.IsOnMap && MeasureShareOutOfReach(trace, world, scenario.Seed) is > 0 and var share)
+        else if (trace.IsOnMap && MeasureShareOutOfReach(trace, scenario, world) is > 0 and var share)
         {
             yield return new(
                 Severity.Warning, scenario[Key].Origin, Key,
@@ -75,13 +78,14 @@ internal static class TraceFile
         }
 
         var offsetSeconds = world.Movement.TraceOffset.TotalSeconds;
+        var (paths, followed) = SelectFollowed(trace, scenario, world);
 
         // The simulation starts to replay the trace at the offset, so earlier movement does not count.
-        if (trace.FirstMovementSeconds(world.DeviceCount, offsetSeconds) is null)
+        if (paths.FirstMovementSeconds(followed, offsetSeconds) is null)
         {
             yield return new ScenarioDiagnostic(
                 Severity.Warning, scenario[Key].Origin, Key,
-                $"no device moves: the {world.DeviceCount} nodes that are followed stand still"
+                $"no device moves: the {followed} nodes that are followed stand still"
                     + (world.Movement.TraceOffset == SimDuration.Zero ? "" : " after movement.trace-offset"));
         }
     }
@@ -89,11 +93,12 @@ internal static class TraceFile
     /// <summary>Returns a run's remark if its trace starts too late or ends too early; otherwise empty.</summary>
     public static string DescribeStandstill(SimulatedWorld world)
     {
-        if (world.Options is not { Movement.Model: MovementModel.Trace, Trace: { } trace })
+        if (world.Options is not { Movement.Model: MovementModel.Trace, Trace: not null })
         {
             return string.Empty;
         }
 
+        var trace = OwnTraces.ArrangePaths(world.Options, world.Topology, world.Streams)!;
         var (devices, offset) = (world.Topology.PhysicalDeviceCount, world.Options.Movement.TraceOffset.TotalSeconds);
         var end = world.Simulator.Now.TotalSeconds;
         var unrecorded = 1 - trace.MeasureRecordedShare(devices, offset, end);
@@ -115,12 +120,26 @@ internal static class TraceFile
         where start >= 0
         select remark[start..]).Take(1);
 
-    private static double MeasureShareOutOfReach(MovementTrace trace, WorldOptions world, ulong seed)
+    /// <summary>Returns a trace whose first nodes are those that devices may follow, and their number.</summary>
+    private static (MovementTrace Paths, int Count) SelectFollowed(
+        MovementTrace trace, ResolvedScenario scenario, WorldOptions world)
     {
-        var cells = WorldLayout.CreateCellsAtSites(world, new RandomStreams(seed, 0));
+        if (world.MovementOwners == TraceOwners.None)
+        {
+            return (trace, world.DeviceCount);
+        }
+
+        var ids = SharedNames.MatchMovement(scenario, world)!.Found;
+        return (trace.Select(ids), ids.Count);
+    }
+
+    private static double MeasureShareOutOfReach(MovementTrace trace, ResolvedScenario scenario, WorldOptions world)
+    {
+        var (paths, followed) = SelectFollowed(trace, scenario, world);
+        var cells = WorldLayout.CreateCellsAtSites(world, new RandomStreams(scenario.Seed, 0));
         var reach = new Coverage(
             [.. cells.Select(cell => cell.BaseStation)], world.Sites.ReachRadii * world.Placement.CellRadiusMetres);
-        return trace.ListPositions(world.DeviceCount).Average(position => reach.Contains(position) ? 0.0 : 1);
+        return paths.ListPositions(followed).Average(position => reach.Contains(position) ? 0.0 : 1);
     }
 
     private static string DescribeIgnoredSites(MovementTrace trace) =>
@@ -133,7 +152,7 @@ internal static class TraceFile
     {
         var cellsOfTasks = FederatedTask.CellsOfTasks(world);
         var devices = world.DeviceCount;
-        if (trace.Nodes < devices)
+        if (world.MovementOwners == TraceOwners.None && trace.Nodes < devices)
         {
             return $"{trace.Nodes} nodes move in it; at least {devices} are needed, one for each device";
         }

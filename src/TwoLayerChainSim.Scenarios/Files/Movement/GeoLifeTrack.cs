@@ -20,7 +20,7 @@ internal static class GeoLifeTrack
 
     /// <summary>Returns the waypoints of each trajectory.</summary>
     /// <exception cref="TraceException">A row is invalid.</exception>
-    public static (List<IReadOnlyList<Waypoint>> Nodes, ReadReport Report) Read(TextReader text, string fileName)
+    public static RecordedPaths Read(TextReader text, string fileName)
     {
         var nodes = new List<TraceNode>();
         var skipped = new RowTally(RowTally.NoPosition);
@@ -48,7 +48,7 @@ internal static class GeoLifeTrack
 
         var paths = nodes.Select(node => node.GetWaypoints()).Where(path => path.Count > 0);
         var report = new ReadReport(fileName).AddWarning(skipped.Warning).AddWarning(TraceNode.FindRangeWarning(nodes));
-        return ([.. paths.Select(BeginAtZero)], report);
+        return new([.. paths.Select(BeginAtZero)], report);
     }
 
     private static List<Waypoint> BeginAtZero(List<Waypoint> path) =>

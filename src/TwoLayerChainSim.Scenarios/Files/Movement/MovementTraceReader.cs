@@ -20,12 +20,12 @@ internal static class MovementTraceReader
         string path, Func<GeoLocation, Position>? map = null, ColumnNames? names = null)
     {
         var first = InputFile.Read(path, content => ReadFirstContentLine(new StreamReader(content)));
-        var (nodes, report) = InputFile.Read(path, content =>
+        var (nodes, report, ids) = InputFile.Read(path, content =>
         {
             using var text = new StreamReader(content);
             if (first.StartsWith('<'))
             {
-                return (SumoFcd.Read(text, path), new ReadReport(path));
+                return SumoFcd.Read(text, path);
             }
 
             if (GeoLifeTrack.IsTitle(first))
@@ -42,7 +42,7 @@ internal static class MovementTraceReader
             // it has no nodes.
             if (first.Length == 0 || first[0] is '-' or '.' || char.IsAsciiDigit(first[0]))
             {
-                return (BonnMotion.Read(text, path), new ReadReport(path));
+                return new RecordedPaths(BonnMotion.Read(text, path), new ReadReport(path));
             }
 
             throw new TraceException(
@@ -51,7 +51,7 @@ internal static class MovementTraceReader
                 + "columns time, id, x and y");
         });
         return nodes.Count > 0
-            ? new(nodes, map) { Report = report }
+            ? new(nodes, map, ids) { Report = report }
             : throw new TraceException($"{path}: the trace contains no nodes");
     }
 

@@ -1,5 +1,4 @@
 using System.Xml;
-using TwoLayerChainSim.Model.World.Movement;
 
 namespace TwoLayerChainSim.Scenarios.Files.Movement;
 
@@ -12,11 +11,10 @@ internal static class SumoFcd
 {
     private static readonly string[] NodeElements = ["vehicle", "person", "container"];
 
-    /// <summary>Returns the waypoints of each node. The nodes are in the order of their first appearance.</summary>
     /// <exception cref="TraceException">The file is not valid FCD.</exception>
-    public static List<IReadOnlyList<Waypoint>> Read(TextReader text, string fileName)
+    public static RecordedPaths Read(TextReader text, string fileName)
     {
-        var nodes = new OrderedDictionary<string, TraceNode>();
+        var nodes = new OrderedDictionary<(string Kind, string Id), TraceNode>();
         using var xml = XmlReader.Create(text, new() { DtdProcessing = DtdProcessing.Prohibit, XmlResolver = null });
         try
         {
@@ -50,17 +48,18 @@ internal static class SumoFcd
                 $"{fileName}:{Math.Max(1, exception.LineNumber)}: not XML: {exception.Message.Split(" Line ")[0]}"));
         }
 
-        return [.. nodes.Values.Select(node => node.GetWaypoints())];
+        var ids = RecordedPaths.NameNodes([.. nodes.Keys]);
+        return new([.. nodes.Values.Select(node => node.GetWaypoints())], new ReadReport(fileName), ids);
     }
 
     private static void Add(
-        OrderedDictionary<string, TraceNode> nodes, string fileAndLine, string? time, XmlReader element)
+        OrderedDictionary<(string, string), TraceNode> nodes, string fileAndLine, string? time, XmlReader element)
     {
         var elementId = element.GetAttribute("id")
             ?? throw new TraceException($"{fileAndLine}: <{element.LocalName}> has no id; it needs id, x and y");
 
         // A vehicle and a person may have the same id, so the key includes the kind.
-        var id = $"{element.LocalName} {elementId}";
+        var id = (element.LocalName, elementId);
         if (!nodes.TryGetValue(id, out var node))
         {
             node = new TraceNode();

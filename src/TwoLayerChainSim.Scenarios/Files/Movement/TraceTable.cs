@@ -39,9 +39,8 @@ internal sealed class TraceTable
             || (char.IsLetter(line.Trim('"').FirstOrDefault()) && line.Any(char.IsWhiteSpace))
             || line.Split('\t').Any(cell => TraceNode.ParseDate(cell.Trim('"', ' ')) is not null);
 
-    /// <summary>Returns the waypoints of each node. The nodes are in the order of their first appearance.</summary>
     /// <exception cref="TraceException">The table is invalid.</exception>
-    public static (List<IReadOnlyList<Waypoint>> Nodes, ReadReport Report) Read(TableSource source)
+    public static RecordedPaths Read(TableSource source)
     {
         try
         {
@@ -97,7 +96,7 @@ internal sealed class TraceTable
             + $"lat); {advice}");
     }
 
-    private (List<IReadOnlyList<Waypoint>> Nodes, ReadReport Report) ReadPaths()
+    private RecordedPaths ReadPaths()
     {
         foreach (var row in _table.ObserveAhead(_table.ReadRows(allowsExtraCells: true), Observe))
         {
@@ -109,8 +108,9 @@ internal sealed class TraceTable
             }
         }
 
-        List<IReadOnlyList<Waypoint>> paths =
-            [.. _nodes.Values.Select(node => node.GetWaypoints()).Where(waypoints => waypoints.Count > 0)];
+        var located = _nodes.Select(node => (node.Key.IdColumn, node.Key.Id, Waypoints: node.Value.GetWaypoints()))
+            .Where(node => node.Waypoints.Count > 0).ToArray();
+        List<IReadOnlyList<Waypoint>> paths = [.. located.Select(node => node.Waypoints)];
         if (_headings[_kinds[0].Time] is { Unit: "", Name: var name } && TraceUnits.MayBeDays(paths))
         {
             // Spreadsheets store times as days. Read as seconds, these give implausibly short steps or high speeds.
@@ -120,8 +120,10 @@ internal sealed class TraceTable
 
         var report = _table.CreateReport(_kinds.SelectMany(kind =>
             new (int?, string)[] { (kind.Time, "time"), (kind.Id, "who moves"), (kind.X, "x"), (kind.Y, "y") }));
-        report = report.AddWarning(WarnOfSimilarIds());
-        return (paths, report.AddWarning(_skipped.Warning).AddWarning(TraceNode.FindRangeWarning(_nodes.Values)));
+        report = report.AddWarning(WarnOfSimilarIds()).AddWarning(_skipped.Warning)
+            .AddWarning(TraceNode.FindRangeWarning(_nodes.Values));
+        var ids = RecordedPaths.NameNodes([.. located.Select(node => (_headings[node.IdColumn].Name, node.Id))]);
+        return new(paths, report, ids);
     }
 
     /// <remarks>Rows may come in any order, so their times cannot tell whether two spellings are one node.</remarks>

@@ -73,21 +73,15 @@ internal sealed class MeasuredDevices
     private static Func<Device, DeviceTrace>? MatchTraces(
         DeviceTraces traces, WorldOptions options, Topology topology, RandomStreams streams)
     {
-        switch (options.GetOwnersOf(traces))
+        var owners = options.GetOwnersOf(traces);
+        if (owners == TraceOwners.ListedDevices)
         {
-            case TraceOwners.ListedDevices:
-                return device => traces.Find(device.Listed!)!;
-            case TraceOwners.TableDevices:
-                var names = TableOwners.NameDevices(options, topology, streams);
-                return device => traces.Find(names[device.Id])!;
-            case TraceOwners.TableSites:
-                var places = TableOwners.FindPlaces(options, streams);
-                return device => traces.Find(options.Sites.TableNames[places[device.Cell]])!;
-            case TraceOwners.NetworkSites:
-                return device => traces.Find(topology.Backbone.Names[topology.Cells[device.Cell].BackboneNode])!;
-            default:
-                return null;
+            // Rates in the list itself need no ids.
+            return device => traces.Find(device.Listed!)!;
         }
+
+        var getId = OwnTraces.FindIds(owners, options, topology, streams);
+        return getId is null ? null : device => traces.Find(getId(device))!;
     }
 
     private long? FindWait(int device, SimTime now) =>
