@@ -34,21 +34,31 @@ internal sealed class GridTable(GridAxis[] rowAxes, GridAxis? columnAxis, bool n
         }
     }
 
-    /// <summary>Adds last columns in the rows of a metric's means: its part on the backhaul, and its rate.</summary>
-    public void AddDetails(Metric metric, ResultGrid grid)
+    /// <summary>Adds last columns in the rows of a metric's means, which give its rate if it has one.</summary>
+    public void AddRate(Metric metric, ResultGrid grid)
     {
-        if (metric == Metrics.BytesTotal)
+        if (AmountRate.Find(metric) is not { } rate)
         {
-            var unit = ChooseUnit(Metrics.BytesBetweenSites, grid);
-            AddColumns(metric, grid, BetweenSites, "between sites", (point, design) =>
-                point.FindMean(design, Metrics.BytesBetweenSites) is { } bytes ? unit.Format(bytes) : null);
+            return;
         }
 
-        if (AmountRate.Find(metric) is { } rate)
-        {
-            AddColumns(metric, grid, rate.Heading, $"per {rate.Per}", rate.Format);
-        }
+        var heading = ChooseUnit(metric, grid).FormatHeading(PlainNames.NameMetric(metric));
+        _cells.AddRange(
+            from point in grid.Points
+            from run in point.Designs
+            let text = rate.Format(point, point.GetId(run))
+            where text is not null
+            let column = columnAxis is null ? rate.Heading : $"{NameColumn(heading, run)} per {rate.Per}"
+            select new ValueCell(IdentifyRow(heading, run), column, text) { IsOptional = true });
     }
+
+    /// <summary>Returns whether asked metrics need the traffic between sites as a further result.</summary>
+    public static bool NeedsBackhaul(params Metric[] asked) =>
+        asked.Contains(Metrics.BytesTotal) && !asked.Contains(Metrics.BytesBetweenSites);
+
+    /// <summary>Adds the traffic between sites as a result, because optional columns would not fit a list.</summary>
+    public void AddBackhaul(ResultGrid grid, bool hasIntervals, IEnumerable<PlannedRun>? runs = null) =>
+        AddMeans(BetweenSites, Metrics.BytesBetweenSites, grid, hasIntervals, runs);
 
     public ResultTable Build(string name, string title) => ValueTable.Build(name, title, Headings, _cells);
 
@@ -56,22 +66,6 @@ internal sealed class GridTable(GridAxis[] rowAxes, GridAxis? columnAxis, bool n
 
     public static ReadableUnit ChooseUnit(Metric metric, ResultGrid grid) => ReadableUnit.Choose(
         metric.Unit, grid.Points.SelectMany(point => point.Measure(metric)).Max(design => (double?)design.Mean) ?? 0);
-
-    /// <param name="name">The heading if the results are the columns.</param>
-    /// <param name="suffix">The end of each heading if the values of an axis are.</param>
-    /// <param name="format">Gives the text of a design at a point; null for none.</param>
-    private void AddColumns(
-        Metric metric, ResultGrid grid, string name, string suffix, Func<PointResult, string, string?> format)
-    {
-        var heading = ChooseUnit(metric, grid).FormatHeading(PlainNames.NameMetric(metric));
-        _cells.AddRange(
-            from point in grid.Points
-            from run in point.Designs
-            let text = format(point, point.GetId(run))
-            where text is not null
-            let column = columnAxis is null ? name : $"{NameColumn(heading, run)} {suffix}"
-            select new ValueCell(IdentifyRow(heading, run), column, text) { IsOptional = true });
-    }
 
     private string[] IdentifyRow(string name, PlannedRun run) => Prefix(name, rowAxes.Select(axis => axis.Format(run)));
 

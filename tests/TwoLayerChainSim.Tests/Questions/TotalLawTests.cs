@@ -42,7 +42,7 @@ public class TotalLawTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         var traffic = rows.ToDictionary(row => row["Tasks"], row => ReadAmount(row, "Traffic"));
         Assert.InRange(traffic["4"] / traffic["1"], 0.9, 1.5);
-        Assert.All(rows, row => Assert.Contains(row.Keys, heading => heading.EndsWith("between sites")));
+        Assert.All(rows, row => Assert.Contains(row.Keys, heading => heading.Contains("between sites")));
     }
 
     [Fact]
@@ -68,6 +68,19 @@ public class TotalLawTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void The_short_table_of_traffic_has_the_part_between_sites() =>
         Assert.Matches("Traffic +Episode +Traffic between", Ask($"compare {Size} --metric traffic").Answer);
+
+    /// <remarks>FLchain's sites send each update of 1 MB to the seven others.</remarks>
+    [Theory]
+    [InlineData("compare", "8,16", "FLchain +56 +112")]
+    [InlineData("compare", "8,16,24,32,40", "FLchain +56 +112 +168 +224 +280")]
+    [InlineData("compare", "8,12", @"12 +86 +84 +\d+ +\d+")]
+    [InlineData("sweep --designs two-layer,flchain,blockfl,central", "8,16", @"16 +114 +112 +\d+ +\d+")]
+    public void The_short_table_of_a_list_has_the_part_between_sites(string command, string devices, string row)
+    {
+        var (answer, _) = Ask($"{command} {Size.Replace("32", devices)} --metric traffic");
+
+        Assert.Matches($@"Traffic between sites \(MB\) +{row}\s", answer);
+    }
 
     [Fact]
     public void The_search_for_the_backhauls_traffic_finds_its_metric() =>

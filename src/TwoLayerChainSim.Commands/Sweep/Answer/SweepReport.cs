@@ -152,7 +152,8 @@ internal sealed class SweepReport(SweptGrid swept, ResultGrid grid, MetricTable 
     private (ResultTable Full, ResultTable Brief) BuildTables(Metric[] metrics, TargetedRecall? recall = null)
     {
         var column = ChooseColumnAxis(metrics.Length);
-        var hasSeveralResults = metrics.Length > 1 || Targets is { HasTimes: true };
+        var showsBackhaul = Asked.Length > 0 && GridTable.NeedsBackhaul(metrics);
+        var hasSeveralResults = metrics.Length > 1 || showsBackhaul || Targets is { HasTimes: true };
         var namesResults = column is not null && hasSeveralResults;
         GridAxis[] rows = [.. swept.Keys.Where(key => key != column).Select(GetRowAxis)];
         var cells = new GridTable(rows, column is null ? null : swept.GetAxis(column), namesResults);
@@ -179,8 +180,13 @@ internal sealed class SweepReport(SweptGrid swept, ResultGrid grid, MetricTable 
             cells.AddMeans(name, metric, grid, hasIntervals, swept.Planned);
             if (Asked.Length > 0)
             {
-                cells.AddDetails(metric, grid);
+                cells.AddRate(metric, grid);
             }
+        }
+
+        if (showsBackhaul)
+        {
+            cells.AddBackhaul(grid, hasIntervals, swept.Planned);
         }
 
         if (column is null)
@@ -188,10 +194,9 @@ internal sealed class SweepReport(SweptGrid swept, ResultGrid grid, MetricTable 
             Targets?.AddTo(cells);
         }
 
-        var briefTitle = metrics.Length == 1 && column is not null && Targets is not { HasTimes: true }
-            ? NameOnly(metrics[0])
-            : string.Empty;
-        return (cells.Build("sweep", DescribeNumbers(metrics)), cells.BuildBrief(briefTitle));
+        var briefTitle = column is not null && !hasSeveralResults ? NameOnly(metrics[0]) : string.Empty;
+        var title = DescribeNumbers(showsBackhaul ? [.. metrics, Metrics.BytesBetweenSites] : metrics);
+        return (cells.Build("sweep", title), cells.BuildBrief(briefTitle));
     }
 
     /// <remarks>The equal points of a design without validators share one row.</remarks>

@@ -58,8 +58,7 @@ internal sealed class BriefComparison(ComparisonResult results, Metric[] chosen)
         ];
         var rates = chosen.Select(AmountRate.Find).OfType<AmountRate>().Where(rate => !rate.IsShareOfTotal)
             .Select(rate => new Column<string>(rate.Heading, id => rate.Format(point, id) ?? CurveTable.Missing));
-        var showsBackhaul = asked.Length == 0 || (chosen.Contains(Metrics.BytesTotal)
-            && !chosen.Contains(Metrics.BytesBetweenSites));
+        var showsBackhaul = asked.Length == 0 || GridTable.NeedsBackhaul(chosen);
         Column<string>[] optional =
         [
             .. showsBackhaul ? CreateColumn(ComparisonTable.BetweenSites, point, Metrics.BytesBetweenSites) : [],
@@ -83,7 +82,9 @@ internal sealed class BriefComparison(ComparisonResult results, Metric[] chosen)
         var heading = GridTable.ChooseUnit(metric, grid).FormatHeading(name);
         GridAxis[] rows = [new("design", run => results.Legend.Label(run.Design), label => label)];
         var hasSeveralTargets = targets.HasTimes && results.Settings.TargetAccuracy.Length > 1;
-        var table = new GridTable(rows, condition with { Describe = value => value }, hasSeveralTargets);
+        var showsBackhaul = GridTable.NeedsBackhaul(chosen);
+        var table = new GridTable(
+            rows, condition with { Describe = value => value }, namesResults: hasSeveralTargets || showsBackhaul);
         if (targets.HasTimes)
         {
             heading = hasSeveralTargets ? "Time to the target" : targets.FirstHeading;
@@ -92,6 +93,12 @@ internal sealed class BriefComparison(ComparisonResult results, Metric[] chosen)
         else
         {
             table.AddMeans(name, metric, grid, hasIntervals: false);
+        }
+
+        if (showsBackhaul)
+        {
+            table.AddBackhaul(grid, hasIntervals: false);
+            heading = $"{Phrases.Capitalise(name)} per episode";
         }
 
         return JoinEqualRows(table.BuildBrief($"{heading} by {condition.Name}"));

@@ -88,7 +88,12 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
         foreach (var metric in chosen.Except([Score.Metric]))
         {
             table.AddMeans(PlainNames.NameMetric(metric), metric, Measuring(metric), hasIntervals: true);
-            table.AddDetails(metric, grid);
+            table.AddRate(metric, grid);
+        }
+
+        if (GridTable.NeedsBackhaul(chosen))
+        {
+            table.AddBackhaul(Measuring(Metrics.BytesBetweenSites), hasIntervals: true);
         }
 
         var attackers = ComparisonGrids.Attackers;
