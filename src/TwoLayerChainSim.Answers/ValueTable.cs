@@ -14,8 +14,8 @@ internal sealed record ValueCell(string[] Row, string Column, string Text)
     /// <summary>The mean with its confidence interval, if it has one.</summary>
     public string FullText { get; private init; } = Text;
 
-    /// <inheritdoc cref="ResultCell.WithInterval"/>
-    public string? WithInterval { get; private init; }
+    /// <inheritdoc cref="ResultCell.Means"/>
+    public CellMeans? Means { get; private init; }
 
     /// <summary>The mean behind the text in the metric's own unit; null for any other cell.</summary>
     public (double Mean, Metric Metric, ReadableUnit Unit)? Value { get; private init; }
@@ -44,22 +44,48 @@ internal sealed record ValueCell(string[] Row, string Column, string Text)
             return new(row, column, $"{cell.Text} (failed)");
         }
 
-        return FormatInterval(estimate) is { } full ? cell with { FullText = full, WithInterval = full } : cell;
+        var means = new CellMeans(Unit: "1", estimate);
+        return cell with { FullText = FormatIntervals(means) ?? cell.Text, Means = means };
     }
 
     /// <summary>Creates the cell of a mean that has its unit, and gives it its interval for table.tex.</summary>
     public static ResultCell AddInterval(string? text, DesignResult? result, Metric metric)
     {
-        ResultCell cell = text;
         if (text is null || result is null || (result.Status >= DesignStatus.Untrained && metric.Unit == "s"))
         {
-            return cell;
+            return text;
         }
 
-        var unit = ReadableUnit.ChooseForCell(metric.Unit, result.Mean);
-        var full = FormatInterval(unit.Convert(Estimate.OfMean([.. result.Values.Values]).ClipToRange(metric)));
-        return full is null ? cell : cell with { WithInterval = unit.Symbol == "1" ? full : $"{full} {unit.Symbol}" };
+        return AddIntervals(text, metric.Unit, Estimate.OfMean([.. result.Values.Values]).ClipToRange(metric));
     }
+
+    /// <summary>Creates the cell of means that have one unit, and gives them their intervals for table.tex.</summary>
+    public static ResultCell AddIntervals(string text, string unit, params Estimate[] estimates)
+    {
+        var readable = ReadableUnit.ChooseForCell(unit, estimates[0].Mean!.Value);
+        return (ResultCell)text with { Means = new(readable.Symbol, [.. estimates.Select(readable.Convert)]) };
+    }
+
+    public static bool HasIntervals(CellMeans? means) => means is not null && means.Estimates.Any(HasVisibleInterval);
+
+    /// <summary>Formats means with their intervals; null for a single mean without one, which keeps its text.</summary>
+    public static string? FormatIntervals(CellMeans? means)
+    {
+        if (means is null || (means.Estimates.Length == 1 && !HasIntervals(means)))
+        {
+            return null;
+        }
+
+        static string Format(Estimate estimate) => HasVisibleInterval(estimate)
+            ? EstimateText.Format(estimate)
+            : EstimateText.Significant(estimate.Mean!.Value, digits: 3);
+        var numbers = string.Join("; ", means.Estimates.Select(Format));
+        return means.Unit == "1" ? numbers : $"{numbers} {means.Unit}";
+    }
+
+    /// <summary>Creates the cell of a design's time per episode.</summary>
+    public static ResultCell CreateDelay(DesignResult? delay) =>
+        AddInterval(FormatResult(delay, Metrics.Delay.Unit), delay, Metrics.Delay);
 
     /// <summary>Formats a mean. A time says if its design failed, and a stopped design has none.</summary>
     public static string? FormatResult(DesignResult? design, string unit) => design?.Status switch
@@ -72,9 +98,9 @@ internal sealed record ValueCell(string[] Row, string Column, string Text)
 
     public ValueCell WithoutInterval() => this with { FullText = Text };
 
-    /// <summary>Returns null for an interval far below the last digit of the mean, which only adds digits.</summary>
-    private static string? FormatInterval(Estimate estimate) =>
-        estimate.HalfWidth > 1e-4 * Math.Abs(estimate.Mean!.Value) ? EstimateText.Format(estimate) : null;
+    /// <summary>Returns false for an interval far below the last digit of the mean, which only adds digits.</summary>
+    private static bool HasVisibleInterval(Estimate estimate) =>
+        estimate.HalfWidth > 1e-4 * Math.Abs(estimate.Mean!.Value);
 }
 
 /// <summary>The table of an answer that has a row for each value that the user listed.</summary>
@@ -83,7 +109,6 @@ internal static class ValueTable
     /// <summary>The heading of the column that names the metric of a row.</summary>
     public const string Result = "Result";
 
-    private const string IntervalSuffix = "; with 95 % intervals";
     private const int TerminalWidth = 80;
     private const int ColumnSpacing = 3;
 
@@ -91,21 +116,21 @@ internal static class ValueTable
     /// <param name="headings">The headings of the columns that identify a row.</param>
     public static ResultTable Build(string name, string title, string[] headings, IReadOnlyList<ValueCell> cells)
     {
-        var full = LayOut(title + IntervalSuffix, cell => cell.FullText);
+        var full = NameIntervals(LayOut(cell => cell.FullText));
         var hasIntervals = cells.Any(cell => cell.FullText != cell.Text);
         var fits = MeasureWidth(full) <= TerminalWidth;
-        return hasIntervals && fits ? full : LayOut(title, cell => cell.Text);
+        return hasIntervals && fits ? full : LayOut(cell => cell.Text);
 
-        ResultTable LayOut(string caption, Func<ValueCell, string> getText)
+        ResultTable LayOut(Func<ValueCell, string> getText)
         {
             string[] columns = [.. cells.OrderBy(cell => cell.IsOptional).Select(cell => cell.Column).Distinct()];
-            ResultCell ToCell(ValueCell cell) => (ResultCell)getText(cell) with { WithInterval = cell.WithInterval };
+            ResultCell ToCell(ValueCell cell) => (ResultCell)getText(cell) with { Means = cell.Means };
             var rows =
                 from row in cells.GroupBy(cell => string.Join('\n', cell.Row))
                 let texts = row.ToLookup(cell => cell.Column, ToCell)
                 let values = columns.Select(column => texts[column].FirstOrDefault(CurveTable.Missing))
                 select row.First().Row.Select(text => (ResultCell)text).Concat(values).ToImmutableArray();
-            return new ResultTable(name, caption, [.. headings, .. columns], [.. rows])
+            return new ResultTable(name, title, [.. headings, .. columns], [.. rows])
             {
                 KeyColumns = headings.Length,
                 ListsAskedValues = true,
@@ -117,12 +142,14 @@ internal static class ValueTable
     /// <summary>Returns any table with the intervals that its cells have, however wide that makes it.</summary>
     public static ResultTable ShowIntervals(ResultTable table)
     {
-        static ResultCell Show(ResultCell cell) => cell.WithInterval is { } full ? full : cell;
-        return table.Rows.All(row => row.All(cell => cell.WithInterval is null)) ? table : table with
+        if (!table.Rows.Any(row => row.Any(cell => ValueCell.HasIntervals(cell.Means))))
         {
-            Title = table.Title.Replace(IntervalSuffix, "", StringComparison.Ordinal) + IntervalSuffix,
-            Rows = [.. table.Rows.Select(row => row.Select(Show).ToImmutableArray())],
-        };
+            return table;
+        }
+
+        static ResultCell Show(ResultCell cell) => ValueCell.FormatIntervals(cell.Means) is { } full ? full : cell;
+        var shown = table with { Rows = [.. table.Rows.Select(row => row.Select(Show).ToImmutableArray())] };
+        return table.NamesIntervals ? shown : NameIntervals(shown);
     }
 
     /// <summary>Lays out the same cells for a short answer: no intervals, and one format for each metric.</summary>
@@ -136,6 +163,12 @@ internal static class ValueTable
             : cell;
         return Build("brief", title, headings, [.. cells.Select(cell => Reformat(cell).WithoutInterval())]);
     }
+
+    private static ResultTable NameIntervals(ResultTable table) => table with
+    {
+        Title = table.Title.Length == 0 ? "Means with 95 % intervals" : $"{table.Title}; with 95 % intervals",
+        NamesIntervals = true,
+    };
 
     /// <summary>Measures a table whose headings wrap after each word.</summary>
     private static int MeasureWidth(ResultTable table) => table.Columns[..^table.OptionalColumns].Index().Sum(column =>

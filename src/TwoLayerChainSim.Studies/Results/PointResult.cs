@@ -81,8 +81,11 @@ internal sealed class PointResult
         Baselines.Contains(design) ? null : FindMean(design, Metrics.TotalEnergy);
 
     /// <summary>Returns an amount of all tasks in the last episode, as the mean over the replications.</summary>
-    public double MeasureLastEpisode(string design, Metric amount) => MetricRanking.Collect(
-        TaskMetrics.SumByEpisode(SelectRows(amount).Where(row => GetId(row.Run) == design)), amount)[0].Mean;
+    public double MeasureLastEpisode(string design, Metric amount) => CollectLastEpisode(design, amount).Mean;
+
+    /// <summary>Returns an amount of all tasks in the last episode of each replication.</summary>
+    public DesignResult CollectLastEpisode(string design, Metric amount) => MetricRanking.Collect(
+        TaskMetrics.SumByEpisode(SelectRows(amount).Where(row => GetId(row.Run) == design)), amount)[0];
 
     /// <summary>Returns the time in which a design's concurrent tasks finish one episode each, on average.</summary>
     /// <remarks>It is the harmonic mean of their delays, because a fast task finishes more episodes.</remarks>

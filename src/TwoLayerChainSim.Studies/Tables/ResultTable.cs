@@ -1,4 +1,5 @@
 using System.Text;
+using TwoLayerChainSim.Studies.Statistics;
 
 namespace TwoLayerChainSim.Studies.Tables;
 
@@ -52,6 +53,9 @@ internal sealed record ResultTable(
     /// <summary>The number of last columns that a short answer omits before it wraps a name.</summary>
     internal int OptionalColumns { get; init; }
 
+    /// <summary>True if the title says that the means have intervals.</summary>
+    internal bool NamesIntervals { get; init; }
+
     /// <summary>The sentences below the table of a short answer, which explain or complete it.</summary>
     internal string Note { get; init; } = string.Empty;
 
@@ -86,6 +90,10 @@ internal sealed record ResultTable(
     internal int WriteCsv(Stream text) => Csv.Write(text, Columns, Rows.Select(row => row.AsEnumerable()));
 }
 
+/// <summary>The means that a cell shows, in their order.</summary>
+/// <param name="Unit">The unit of the estimates; <c>1</c> if they have none, or a heading names it.</param>
+internal sealed record CellMeans(string Unit, params Estimate[] Estimates);
+
 /// <summary>A cell of a result table: a text, a number, or a missing value.</summary>
 internal readonly record struct ResultCell
 {
@@ -97,8 +105,8 @@ internal readonly record struct ResultCell
     /// <summary>The text; null for a number or a missing value.</summary>
     public string? Text { get; init; }
 
-    /// <summary>A mean with its 95 % interval for table.tex, which has no limit on its width; else null.</summary>
-    public string? WithInterval { get; init; }
+    /// <summary>The means behind the text for table.tex, which has room for their intervals; else null.</summary>
+    public CellMeans? Means { get; init; }
 
     /// <summary>The finite number; null for a text or a missing value.</summary>
     public double? Number { get; }

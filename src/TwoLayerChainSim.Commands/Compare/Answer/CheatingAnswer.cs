@@ -44,6 +44,18 @@ internal sealed class CheatingAnswer
 
     private static string Format(double multiple) => $"{Math.Round(multiple, 2) + 0:0.00}".Replace('-', '−');
 
+    private static ResultCell AddIntervals(string text, params double[][] multiples)
+    {
+        // At the lowest price that is accepted, a profit differs from 0 only far below the table's two decimals.
+        static Estimate Summarise(double[] runs)
+        {
+            var estimate = Estimate.OfMean(runs);
+            return estimate.HalfWidth >= 0.005 ? estimate : Estimate.OfMean([Math.Round(runs.Average(), 2)]);
+        }
+
+        return ValueCell.AddIntervals(text, unit: "1", Array.ConvertAll(multiples, Summarise));
+    }
+
     private ReportContent Conclude()
     {
         var design = SchemeStyle.Get(Paid[0].Point.GetSettings(Paid[0].Design).Scheme).Label;
@@ -178,8 +190,8 @@ internal sealed class CheatingAnswer
 
     private ResultTable BuildTable()
     {
-        static string Describe(double[] earned, double[] kept) =>
-            $"{Format(earned.Average())} {Math.Round(kept.Average(), 2):+0.00;−0.00;±0.00}";
+        static ResultCell Describe(double[] earned, double[] kept) => AddIntervals(
+            $"{Format(earned.Average())} {Math.Round(kept.Average(), 2):+0.00;−0.00;±0.00}", earned, kept);
         const string Title = "Pay and then profit of a device, and the publisher's bill; honest work costs 1";
         return BuildTable(Title, Describe, "Publisher", seconds => EstimateText.WithUnit(seconds, "s"));
     }
@@ -195,15 +207,20 @@ internal sealed class CheatingAnswer
 
     /// <param name="describe">Formats a device's pay and profit in each run.</param>
     private ResultTable BuildTable(
-        string title, Func<double[], double[], string> describe, string bill, Func<double, string> formatTime)
+        string title, Func<double[], double[], ResultCell> describe, string bill, Func<double, string> formatTime)
     {
-        string Describe(CheatingOption option, Takings? takings, Func<Takings, string> format)
+        ResultCell Describe(CheatingOption option, Takings? takings, Func<Takings, ResultCell> format)
         {
             var untried = option.AsAsked is null ? "0" : CurveTable.Missing;
             return takings is null ? untried : format(takings);
         }
 
-        string DescribeAttacker(Takings takings) => describe(takings.AttackerPay, takings.Kept.Attacker);
+        ResultCell DescribeAttacker(Takings takings) => describe(takings.AttackerPay, takings.Kept.Attacker);
+        static ResultCell DescribeBill(Takings takings) =>
+            AddIntervals(Format(takings.PublisherPay.Average()), takings.PublisherPay);
+        ResultCell DescribeEpisode(CheatingOption option) => option.HasEpisodes
+            ? ValueCell.AddInterval(formatTime(option.Delay.Mean), option.Delay, Metrics.Delay)
+            : option.Delay.Status.ToWords();
         return ResultTable.Of(
             "answer",
             title,
@@ -212,8 +229,8 @@ internal sealed class CheatingAnswer
                 new("Honest", one => Describe(one, one.AsAsked, own => describe(own.HonestPay, own.Kept.Honest))),
                 new("Poisoner", option => Describe(option, option.Poisoned, DescribeAttacker)),
                 new("Free rider", option => Describe(option, option.BestRider, DescribeAttacker)),
-                new(bill, option => Describe(option, option.AsAsked, own => Format(own.PublisherPay))),
-                new("Episode", one => one.HasEpisodes ? formatTime(one.Delay.Mean) : one.Delay.Status.ToWords()),
+                new(bill, option => Describe(option, option.AsAsked, DescribeBill)),
+                new("Episode", DescribeEpisode),
             ],
             Rows) with
         {

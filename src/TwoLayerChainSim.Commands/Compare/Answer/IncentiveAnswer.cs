@@ -46,14 +46,30 @@ internal sealed class IncentiveAnswer(IncentiveDecision decision, Legend legend)
     {
         var answer = decision is { MostFrugal: { } paid, Deadline: { } deadline }
             ? DescribePurchase(paid, deadline, study)
-            : DescribeFront();
+            : DescribeFront(study);
         return answer with { FigureId = figureId };
     }
 
     private static string Name(IncentiveOption option) => SchemeStyle.Get(option.Incentive).Label;
 
-    private static string Format(IncentiveOption option, Metric metric) =>
-        EstimateText.WithUnit(option.FindMean(metric)!.Value, metric.Unit);
+    private static ResultCell Format(IncentiveOption option, Metric metric)
+    {
+        var estimate = option.Find(metric)!.Value;
+        return ValueCell.AddIntervals(EstimateText.WithUnit(estimate.Mean!.Value, metric.Unit), metric.Unit, estimate);
+    }
+
+    private static ResultCell FormatLeftOut(IncentiveOption option, StudyResult study)
+    {
+        var text = $"{option.FindMean(Metrics.Abstaining) + option.FindMean(Metrics.Late):0.0}";
+        var point = Collect(option, study);
+        if (point.Measure(Metrics.Abstaining) is not [var abstaining] || point.Measure(Metrics.Late) is not [var late])
+        {
+            return text;
+        }
+
+        var sums = Estimate.OfMean([.. abstaining.Values.Select(run => run.Value + late.Values[run.Key])]);
+        return ValueCell.AddIntervals(text, Metrics.Late.Unit, sums.ClipToRange(Metrics.Late));
+    }
 
     private static string NameInSentence(IncentiveOption option) => option.Incentive switch
     {
@@ -100,7 +116,8 @@ internal sealed class IncentiveAnswer(IncentiveDecision decision, Legend legend)
         string NameRow(IncentiveOption option) =>
             option.Design == paid.Design ? Name(option) : $"{Name(option)} ({legend.Label(option.Design)})";
         var others = rows.Any(option => option.Design != paid.Design) ? " and the others" : string.Empty;
-        return new(verdict, BuildTable($"Mean episode of {design}{others}", rows, NameRow)) { Explanation = sentences };
+        var table = BuildTable($"Mean episode of {design}{others}", rows, NameRow, study);
+        return new(verdict, table) { Explanation = sentences };
     }
 
     private static string CompareTimes(MetricChange delay)
@@ -123,7 +140,7 @@ internal sealed class IncentiveAnswer(IncentiveDecision decision, Legend legend)
         return new(study.Runs.Where(run => IsOwn(run.Key)), [.. rows]);
     }
 
-    private StudyAnswer DescribeFront()
+    private StudyAnswer DescribeFront(StudyResult study)
     {
         string Label(IncentiveOption option) => IncentiveFigure.GetStyle(option, decision, legend).Label;
         var criteria = Phrases.Join(decision.Objectives.Select(PlainNames.NameMetric));
@@ -136,14 +153,15 @@ internal sealed class IncentiveAnswer(IncentiveDecision decision, Legend legend)
         };
         IncentiveOption[] rows = [.. decision.Front, .. decision.Options.Excluded];
         var beaten = decision.Options.All.Where(option => rows.All(row => row.Design != option.Design));
-        var table = BuildTable("Mean episode", [.. rows, .. beaten], Label) with
+        var table = BuildTable("Mean episode", [.. rows, .. beaten], Label, study) with
         {
             Note = beaten.Any() ? $"Other options beat the last {Phrases.Count([beaten.Count()], "row")}." : "",
         };
         return new StudyAnswer(verdict, table);
     }
 
-    private ResultTable BuildTable(string title, IEnumerable<IncentiveOption> rows, Func<IncentiveOption, string> name)
+    private ResultTable BuildTable(
+        string title, IEnumerable<IncentiveOption> rows, Func<IncentiveOption, string> name, StudyResult study)
     {
         (string Heading, Metric Metric)[] columns =
         [
@@ -158,7 +176,7 @@ internal sealed class IncentiveAnswer(IncentiveDecision decision, Legend legend)
                 new("Time", one => one.Status.HasFailed() ? one.Status.ToWords() : Format(one, Metrics.Delay)),
                 .. columns.Where(column => decision.Objectives.Contains(column.Metric))
                     .Select(column => new Column<IncentiveOption>(column.Heading, one => Format(one, column.Metric))),
-                new("Left out", option => $"{option.FindMean(Metrics.Abstaining) + option.FindMean(Metrics.Late):0.0}"),
+                new("Left out", option => FormatLeftOut(option, study)),
             ],
             rows) with
         {

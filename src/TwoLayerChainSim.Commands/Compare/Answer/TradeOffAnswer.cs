@@ -259,8 +259,10 @@ internal sealed class TradeOffAnswer(ComparisonResult results)
             new("Design", id => _legend.Label(id)),
             .. Timed.Select(column => new Column<string>(
                 $"Time per episode with {column.Study.Name}",
-                id => ValueCell.FormatResult(column.Points[0].Find(id, Metrics.Delay), "s")!)),
-            new(ComparisonTable.BetweenSites, id => ReadableUnit.Format(MeasureBackbone(id), "B", digits: 2)!),
+                id => ValueCell.CreateDelay(column.Points[0].Find(id, Metrics.Delay)))),
+            new(
+                ComparisonTable.BetweenSites,
+                id => ComparisonTable.FormatLastEpisode(Timed[0].Points[0], id, Metrics.BytesBetweenSites)),
         ],
         _designs);
 

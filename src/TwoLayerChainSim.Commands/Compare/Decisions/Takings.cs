@@ -8,7 +8,7 @@ namespace TwoLayerChainSim.Commands.Compare.Decisions;
 /// <summary>The pay and utility in each run of a design, in multiples of the cost of an honest device's work.</summary>
 internal sealed record Takings(ScenarioSettings Settings, double[] HonestPay, double[] AttackerPay, Earnings Kept)
 {
-    public double PublisherPay { get; private init; }
+    public double[] PublisherPay { get; private init; } = [];
 
     public double Accuracy { get; private init; }
 
@@ -43,7 +43,7 @@ internal sealed record Takings(ScenarioSettings Settings, double[] HonestPay, do
         };
         return new Takings(settings, honestPay, attackerPay, kept)
         {
-            PublisherPay = point.FindMean(design, DeviceMetrics.PaymentRatio) ?? 0,
+            PublisherPay = [.. point.Find(design, DeviceMetrics.PaymentRatio)?.Values.Values ?? [0]],
             Accuracy = point.FindMean(design, score.Metric) ?? 0,
         };
     }

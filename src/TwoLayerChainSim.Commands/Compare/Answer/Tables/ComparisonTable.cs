@@ -139,6 +139,13 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
             ? count.ToString(count < 10 ? "0.#" : "0", CultureInfo.InvariantCulture)
             : null;
 
+    /// <summary>Creates the cell of an amount in the last episode.</summary>
+    public static ResultCell FormatLastEpisode(PointResult point, string id, Metric amount)
+    {
+        var result = point.CollectLastEpisode(id, amount);
+        return ValueCell.AddInterval(Format(result.Mean, amount.Unit, digits: 2), result, amount);
+    }
+
     private string DescribeNumbers(string size) =>
         $"Per episode with {size}" + (HasAccuracy ? $"; {Score.Name} after episode {_point.Settings.Episodes}" : "");
 
@@ -173,7 +180,7 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
     [
         ("Design", id => results.Legend.Label(id)),
         .. chosen.Select(CreateChosenColumn),
-        (EpisodeTime, id => FormatDelay(_point.Find(id, Metrics.Delay))),
+        (EpisodeTime, id => ValueCell.CreateDelay(_point.Find(id, Metrics.Delay))),
         ("Energy", id => HasTable ? AddInterval(Format(_point.FindEnergy(id), "J", digits: 2), id, Metrics.TotalEnergy)
             : HasOwnAllocation && !_isCity ? FormatMean(id, Metrics.Energy)
             : ResultCell.Missing),
@@ -214,8 +221,8 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
 
     private (string, Func<string, ResultCell>)[] ListCityColumns() =>
     [
-        (BetweenSites, id => Format(_point.MeasureLastEpisode(id, Metrics.BytesBetweenSites), "B", digits: 2)),
-        ("Downlink traffic", id => Format(_point.MeasureLastEpisode(id, TrafficMetrics.Downlink), "B", digits: 2)),
+        (BetweenSites, id => FormatLastEpisode(_point, id, Metrics.BytesBetweenSites)),
+        ("Downlink traffic", id => FormatLastEpisode(_point, id, TrafficMetrics.Downlink)),
 
         // Designs train different numbers of updates.
         ("Energy", id => _point.MeasureLastEpisode(id, Selected) is > 0 and var updates
@@ -264,7 +271,4 @@ internal sealed class ComparisonTable(ComparisonResult results, RankedPoint verd
 
     private ResultCell AddInterval(string? text, string id, Metric metric) =>
         ValueCell.AddInterval(text, _point.Find(id, metric), metric);
-
-    private static ResultCell FormatDelay(DesignResult? delay) =>
-        ValueCell.AddInterval(ValueCell.FormatResult(delay, "s"), delay, Metrics.Delay);
 }
