@@ -124,7 +124,9 @@ internal static class LimitAttacks
         // Where the sites do not average, a colluding site passes the huge update on.
         var colluding = settings.AveragesAtSites ? BadSite with { Words = "reversed mean" } : BadSite;
         LimitAttack[] lying = settings.AveragesAtSites ? [LyingSite] : [];
-        LimitAttack[] all = [colluding, .. lying, .. CanLeaderOmit(settings) ? new[] { OmittingLeader } : []];
+
+        // The first attack that breaks a design is the one that is named, and a lying site does the more harm.
+        LimitAttack[] all = [.. lying, colluding, .. CanLeaderOmit(settings) ? new[] { OmittingLeader } : []];
         return [.. all.SelectMany(attack => new[] { attack, Spread(attack) })];
     }
 

@@ -95,12 +95,12 @@ public class GridVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             + "--axis learning.learning-rate=0.0001,0.1,10").Text);
 
     [Theory]
-    [InlineData("--devices 160 --backhaul 100Mbit/s,50Mbit/s", "backhaul 100 Mbit/s")]
-    [InlineData("--devices 16,160 --backhaul 100Mbit/s", "160 devices")]
+    [InlineData("--devices 160 --backhaul 100Mbit/s,50Mbit/s", "backhaul 50 Mbit/s")]
+    [InlineData("--devices 16,160 --backhaul 50Mbit/s", "160 devices")]
     [Trait("Category", "LongRandom")]
     public void A_list_warns_of_a_reversal_in_the_public_network_and_so_does_its_rerun(string list, string place)
     {
-        var reply = Ask($"compare --sites 8 --designs two-layer,flchain {list} {Timed}");
+        var reply = Ask($"compare --sites 8 --designs two-layer-averaged,flchain {list} {Timed}");
         var again = CommandReply.AskVerbose("compare", scratch.NewFolder(), reply.GetPath("config.yaml"));
 
         Assert.All([reply, again], one => Assert.Contains($"the answer changes with {place}: FLchain", one.Text));
