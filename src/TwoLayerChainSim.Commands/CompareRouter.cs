@@ -3,7 +3,6 @@ using TwoLayerChainSim.Commands.Compare.Studies;
 using TwoLayerChainSim.Commands.Pipeline;
 using TwoLayerChainSim.Commands.Sweep;
 using TwoLayerChainSim.Scenarios.Files.Inputs;
-using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Settings;
 
 namespace TwoLayerChainSim.Commands;
@@ -14,8 +13,8 @@ internal static class CompareRouter
     public const string AblationOption = "--ablation";
 
     /// <summary>Stores <c>--ablation</c>, so that the result's config.yaml repeats it.</summary>
-    public static Question AskForAblation(Question question) =>
-        question.With(new ScenarioOverride(CompareSettings.AblationKey, "true", AblationOption));
+    public static ResolvedScenario StoreAblation(ResolvedScenario scenario) =>
+        scenario.Changed(new ScenarioOverride(CompareSettings.AblationKey, "true", AblationOption));
 
     /// <exception cref="InputException">The comparison cannot show the metrics of <c>--metric</c>.</exception>
     public static void RequireOpenMetrics(ResolvedScenario scenario, bool isReview)

@@ -3,6 +3,7 @@ using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Resolving;
 using TwoLayerChainSim.Scenarios.Settings;
+using TwoLayerChainSim.Studies.Grids;
 
 namespace TwoLayerChainSim.Commands;
 
@@ -11,8 +12,7 @@ internal sealed class DesignFlags(Question question, CommandTerms terms, Scenari
 {
     private ResolvedScenario Draft => layers.Draft;
 
-    /// <param name="typed">The question with its lists, and without the flags of a variant.</param>
-    public void Apply(Question typed)
+    public void Apply()
     {
         RemoveFormerDesign();
         var given = Draft;
@@ -20,16 +20,11 @@ internal sealed class DesignFlags(Question question, CommandTerms terms, Scenari
         RecordOnlyDesign();
         if (terms.TakesOneDesign)
         {
-            SoleVariant.Apply(typed, layers);
             FileDesigns.TakeLastVariant(layers, isNamed: !question.Variants.IsEmpty);
         }
         else
         {
             FileDesigns.Join(layers);
-            if (Draft.Settings.HasSoleVariant)
-            {
-                SoleVariant.Apply(typed, layers);
-            }
         }
 
         WarnOfReplacedKeys(given);
@@ -127,12 +122,13 @@ internal sealed class DesignFlags(Question question, CommandTerms terms, Scenari
         var warnings =
             from value in given.Values
             let key = value.Key.Path
-            where terms.TakesOneDesign && question.Sets(key)
+            let isOfOption = question.Names(key) && Draft.FindVariantOf(key) is not null
+            where terms.TakesOneDesign && (question.Sets(key) || isOfOption)
             where value.Key.Kind != KeyKind.Variants && Draft[key].Value.Yaml != value.Value.Yaml
-            let problem = $"has no effect, because {Draft[key].Origin} sets {Draft[key].Value.Yaml}; "
-                + (key == DesignNames.Key
-                    ? $"name another design with {Flag.Designs.Option}"
-                    : "to change a key of a design, name it with --variant \"Mine: scheme=NAME\"")
+            let problem = $"has no effect, because {Draft[key].Origin} sets {Draft[key].Value.Yaml}; to change a key "
+                + (Draft.Settings.Compare.Variants.IsEmpty
+                    ? "of a design, name the design with --set scheme=NAME"
+                    : "of a variant, change the variant")
             select new ScenarioDiagnostic(Severity.Warning, value.Origin, key, problem);
         warnings.ToList().ForEach(layers.Diagnostics.Add);
     }

@@ -34,7 +34,7 @@ internal static class FileDesigns
             : VariantReader.ReadTyped(layers.Value, question.Variants).Value.Variants;
         if (!variants.IsEmpty)
         {
-            return question.WithFlagsOf(SoleVariant.YieldTo(typed, variants[^1], layers.Value.Draft));
+            return question.WithFlagsOf(variants[^1]);
         }
 
         // A list that includes the usual design does not displace it.
@@ -77,6 +77,19 @@ internal static class FileDesigns
         layers.Set(variants[^1].Changes.Select(change => Shorthands.ListReplaced(change.Key.Path).Any()
             ? change
             : change with { Stated = draft[change.Key.Path].Stated, Overlay = Overlay.Implied }));
+    }
+
+    /// <summary>Warns of each typed option that a flag of the only variant has replaced.</summary>
+    public static void WarnOfReplacedOptions(Question typed, Question completed, DiagnosticList diagnostics)
+    {
+        var warnings =
+            from option in typed.Flags
+            from flag in completed.FlagSources.Keys
+            where flag.Key == option.Key.Key && completed.Flags.GetValueOrDefault(option.Key) != option.Value
+            let problem = $"has no effect, because the variant has {flag.Name}={completed.Flags[flag]}; change the "
+                + $"variant, or take another design with {Flag.Designs.Option}"
+            select new ScenarioDiagnostic(Severity.Warning, new(option.Key.Option), Key: "", problem);
+        warnings.ToList().ForEach(diagnostics.Add);
     }
 
     /// <summary>Turns the values of a variant's flags into overlays, so that no file gives them to a rival.</summary>
@@ -128,7 +141,7 @@ internal static class FileDesigns
         return ResolvedValue.State(typed.Key, Variant.ToValue(all), typed.Origin);
     }
 
-    public static ImmutableArray<Variant> ListVariants(ResolvedScenario scenario) =>
+    private static ImmutableArray<Variant> ListVariants(ResolvedScenario scenario) =>
         FormerDefaults.IsKept(scenario[Variant.Key]) ? [] : scenario.Settings.Compare.Variants;
 
     private static bool IsPlain(Variant variant, string scheme) =>

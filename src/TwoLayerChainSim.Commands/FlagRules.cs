@@ -18,7 +18,7 @@ internal static class FlagRules
             string?[] keys = [.. flag == Flag.Crashed ? [] : flag.Keys, flag.Shorthand, flag.PlanKey];
             if (keys.OfType<string>().FirstOrDefault(question.Sets) is { } key)
             {
-                throw new InputException($"{question.Locate(flag)} and --set {key} set the same key; keep one");
+                throw new InputException($"{flag.Option} and --set {key} set the same key; keep one");
             }
         }
 

@@ -50,8 +50,9 @@ internal sealed class QuestionResolver
         question = terms.Plans ? PlanFlags.MoveToKeys(question) : question;
 
         layers.Set(question.LiteralKeys);
+        FileDesigns.WarnOfReplacedOptions(typed, asked, diagnostics);
         var resolver = new QuestionResolver(question, terms, layers);
-        if (!diagnostics.HasErrors && resolver.ApplyOptions(typed, lists, asked.Attacks))
+        if (!diagnostics.HasErrors && resolver.ApplyOptions(lists, asked.Attacks))
         {
             resolver.ChooseStudy(mostDevices: asked.Devices.DefaultIfEmpty().Max());
             FlagRules.Warn(asked, terms, layers);
@@ -83,9 +84,8 @@ internal sealed class QuestionResolver
     }
 
     /// <summary>Sets the keys of the options, which a file records.</summary>
-    /// <param name="typed">The question with its lists, and without the flags of a variant.</param>
     /// <returns>False if a value is invalid.</returns>
-    private bool ApplyOptions(Question typed, OptionLists? lists, IEnumerable<SuiteAttack> attacks)
+    private bool ApplyOptions(OptionLists? lists, IEnumerable<SuiteAttack> attacks)
     {
         if (_terms.Lists == ListUse.Comparison)
         {
@@ -123,7 +123,7 @@ internal sealed class QuestionResolver
             return false;
         }
 
-        new DesignFlags(_question, _terms, _layers, _flags).Apply(typed);
+        new DesignFlags(_question, _terms, _layers, _flags).Apply();
         FileStudies.YieldToOptions(_question, _layers);
         if (_question.IsQuick)
         {

@@ -10,7 +10,7 @@ internal static class KeyAdvice
     public static string Format(string key, object value, params IEnumerable<ResolvedScenario> points)
     {
         var pair = FormattableString.Invariant($"{key}={value}");
-        string?[] keepers = [.. points.Select(point => FindKeeper(point, key)).Distinct()];
+        string?[] keepers = [.. points.Select(point => point.FindVariantOf(key)).Distinct()];
         string[] names = [.. keepers.OfType<string>()];
         if (names.Length == 0)
         {
@@ -20,8 +20,4 @@ internal static class KeyAdvice
         var place = $"in the {(names.Length == 1 ? "variant" : "variants")} {Phrases.JoinFirst(names)}";
         return keepers.Contains(null) ? $"--set {pair} (also {place})" : $"{pair} {place}";
     }
-
-    /// <remarks>Options change a variant without rivals. A command with one design has it as an overlay.</remarks>
-    private static string? FindKeeper(ResolvedScenario point, string key) =>
-        point.Settings.HasSoleVariant || point[key].Overlay == Overlay.Implied ? null : point.FindVariantOf(key);
 }

@@ -29,12 +29,10 @@ internal sealed class CompareCommand(Terminal terminal, Interruption interruptio
         example: "compare --sites 8 --devices 160 --attackers 20% --shards 2",
         [.. QuestionOptions.All, Ablation, Assumptions, _metric]);
 
-    protected override Question AddOwnOptions(Question question, ParseResult parsed) =>
-        parsed.GetValue(Ablation) ? CompareRouter.AskForAblation(question) : question;
-
     protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed)
     {
         var isReview = parsed.GetValue(Assumptions);
+        scenario = parsed.GetValue(Ablation) ? CompareRouter.StoreAblation(scenario) : scenario;
         if (_metric.GetNames(parsed).Length > 0)
         {
             CompareRouter.RequireOpenMetrics(scenario, isReview);

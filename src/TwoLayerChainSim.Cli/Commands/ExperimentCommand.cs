@@ -25,9 +25,6 @@ internal abstract class ExperimentCommand(Terminal terminal, Interruption interr
 
     protected abstract Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed);
 
-    /// <summary>Adds those options of this command that decide how the scenario is resolved.</summary>
-    protected virtual Question AddOwnOptions(Question question, ParseResult parsed) => question;
-
     /// <summary>Creates a command with the options that all experiment commands share.</summary>
     protected Command Create(string name, string description, string example, params IEnumerable<Option> options)
     {
@@ -40,7 +37,7 @@ internal abstract class ExperimentCommand(Terminal terminal, Interruption interr
         };
         command.SetAction((parsed, _) =>
         {
-            var question = AddOwnOptions(QuestionOptions.Read(parsed.GetValue(file), parsed), parsed);
+            var question = QuestionOptions.Read(parsed.GetValue(file), parsed);
             return RunAsync(QuestionResolver.Resolve(question, Terms), question, parsed);
         });
         return command;

@@ -24,16 +24,10 @@ internal sealed class SweepCommand(Terminal terminal, Interruption interruption,
         example: "sweep --devices 12,24 --backhaul 10Mbit/s,1Gbit/s --metric delay",
         [_axes, _metric, .. QuestionOptions.All, SharedOptions.Scheme]);
 
-    protected override Question AddOwnOptions(Question question, ParseResult parsed) => question with
-    {
-        AxisKeys = [.. ParseAxes(parsed).SelectMany(axis => axis.Keys).SelectMany(Flag.GetKeys)],
-    };
-
     protected override Experiment CreateExperiment(ResolvedScenario scenario, Question question, ParseResult parsed)
     {
         var designs = FileDesigns.ListTyped(question, scenario);
-        var given = ParseAxes(parsed);
-        ScenarioSource.PrintDiagnostics([.. given.SelectMany(axis => axis.Remarks)]);
+        var given = ParseAxes(parsed.GetValue(_axes) ?? []);
         var lists = new OptionLists(question, hasSeveralTasks: scenario.Settings.World.Load.Tasks > 1);
         if (given.IsEmpty && lists.Flags.Length > 0)
         {
@@ -65,6 +59,11 @@ internal sealed class SweepCommand(Terminal terminal, Interruption interruption,
         return new SweepExperiment(study);
     }
 
-    private ImmutableArray<Axis> ParseAxes(ParseResult parsed) =>
-        [.. (parsed.GetValue(_axes) ?? []).Select(text => Axis.Parse(text, origin: new("--axis")))];
+    /// <summary>Parses the values of <c>--axis</c> and prints their warnings.</summary>
+    private static ImmutableArray<Axis> ParseAxes(string[] texts)
+    {
+        ImmutableArray<Axis> axes = [.. texts.Select(text => Axis.Parse(text, origin: new("--axis")))];
+        ScenarioSource.PrintDiagnostics([.. axes.SelectMany(axis => axis.Remarks)]);
+        return axes;
+    }
 }

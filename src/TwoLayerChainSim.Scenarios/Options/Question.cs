@@ -31,9 +31,6 @@ internal sealed partial record Question
     /// <summary>The flags whose lists became axes.</summary>
     public ImmutableArray<Flag> Varied { get; init; } = [];
 
-    /// <summary>The keys that <c>--axis</c> varies.</summary>
-    public ImmutableArray<string> AxisKeys { get; init; } = [];
-
     public bool IsQuick { get; init; }
 
     /// <summary>The places of the flags that a variant sets.</summary>
@@ -202,11 +199,7 @@ internal sealed partial record Question
             var flag = Flag.Find(name)!;
             var source = place == flag.Option ? place : $"{place}: '{variant!.Parent ?? variant.Family}': {name}";
             new Question().With(flag, text).RequireOneValue(flag, new(source));
-            question = question with
-            {
-                Flags = question.Without(flag.Key).Flags.Add(flag, text),
-                FlagSources = question.FlagSources.SetItem(flag, source),
-            };
+            question = question.With(flag, text) with { FlagSources = question.FlagSources.SetItem(flag, source) };
         }
 
         return question;

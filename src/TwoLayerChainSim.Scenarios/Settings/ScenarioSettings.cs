@@ -179,10 +179,6 @@ internal sealed record ScenarioSettings
     [Section("stress")]
     public StressSettings Stress { get; init; } = new();
 
-    /// <summary>True if a study has one variant and no rival, not even of an ablation or the attack suite.</summary>
-    internal bool HasSoleVariant => Compare is { Variants.Length: 1, Ablation: false }
-        && (Stress.Suite == SuiteVersion.None || Stress.Schemes.IsEmpty);
-
     // The key expect.verdicts. Outvoted means that the last block stayed undecided while malicious devices had a vote.
     [Section("expect")]
     [Setting("Acceptable ledger verdicts; any other ends the run with exit code 3", "[P]")]

@@ -143,6 +143,9 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
             figure => Assert.Contains(figure.Groups[1].Value, figures));
     }
 
+    /// <summary>Stated sizes would turn the answer for one deployment into that for a list.</summary>
+    private static string[] KeptSizes => ["compare.delay-devices="];
+
     /// <summary>A question with a load or a table is short already, and other sizes would change it.</summary>
     private string[] Shrink(string[] command) => command.Intersect(["--transactions", "--label"]).Any() ? command :
     [
@@ -150,7 +153,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
             : option == "--devices" && word.Contains(',') ? "8,16"
             : SmallValues.GetValueOrDefault(option, word)),
         .. command is ["compare" or "stress" or "sweep", not ("overview" or "hierarchical"), ..]
-            ? TinyStudy.Small(command)
+            ? TinyStudy.Small([.. command, .. command.Contains("my-clocks.yaml") ? KeptSizes : []])
             : [],
     ];
 }

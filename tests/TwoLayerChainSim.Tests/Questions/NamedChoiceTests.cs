@@ -106,7 +106,7 @@ public class NamedChoiceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("stress --attack alie", "compare --attack alie")]
     [InlineData("run --attack bad-site", "use --compromised")]
     [InlineData("run --attack backdoor --set attacks.label-attack=none", "set the same key")]
-    [InlineData("compare --consensus pbft,raft --variant A:flchain.consensus=ibft --variant B:", "varies the key")]
+    [InlineData("compare --consensus pbft,raft --variant A:flchain.consensus=ibft", "varies the key itself")]
     [InlineData("run --validators 1 --set consensus.leader=elected", "the only validator always leads")]
     [InlineData("compare --seed 1,2", "--replications")]
     public void A_conflict_is_named(string command, string message) =>

@@ -35,10 +35,9 @@ public class OwnDesignLawTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
-    public void A_plan_tries_the_listed_shards_in_place_of_the_variants() => Assert.Equal(
-        ["1", "2"],
-        Ask("plan --shards 1,2 --quick", Save("compare.variants: {Aa: {shards: 2}}")).ReadRows("summary.csv")
-            .Select(row => row["gmuc.shards"]).Distinct().Order());
+    public void An_option_that_the_variant_replaces_is_named() => Assert.Contains(
+        "has no effect, because the variant has shards=2",
+        Ask("plan --shards 1,2 --quick", Save("compare.variants: {Aa: {shards: 2}}")).Accepted.Error);
 
     [Fact]
     public void A_planned_size_keeps_the_work_per_parameter()

@@ -107,10 +107,9 @@ public class ChosenKeyTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         string[] sizes = ["--sites 8", "--devices 32"];
         var others = string.Join(' ', sizes.Where(size => !size.Contains(flag)));
         var expected = ReadValues(Ask($"run {Common} {others} --{flag} {value}"), "delay");
-        var question = $"{Common} {others} --variant Mine:{flag}={value}";
-        var withRival = $"{Common} {string.Join(' ', sizes)} --variant Other: --variant Mine:{flag}={value}";
+        var question = $"{Common} {string.Join(' ', sizes)} --variant Mine:{flag}={value}";
 
-        var compared = Ask($"compare {withRival} --set compare.delay-devices=[4]");
+        var compared = Ask($"compare {question} --set compare.delay-devices=[4]");
 
         Assert.Equal(expected, ReadValues(Ask($"run {question}"), "delay"));
         Assert.Equal(expected, ReadValues(Ask($"sweep {question}"), "delay"));
@@ -158,7 +157,7 @@ public class ChosenKeyTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("--variant Mine:scheme=two-layer-robust", "1 voter per site")]
     [InlineData("--designs two-layer-robust --variant Mine:scheme=flchain", "1 voter per site")]
     [InlineData("--designs two-layer-robust --shards 1,2", "1 voter per site")]
-    [InlineData("--designs central --variant Mine:scheme=two-layer-robust,voters=2", "2 voters per site")]
+    [InlineData("--variant Mine:scheme=two-layer-robust,voters=2", "2 voters per site")]
     public void The_option_for_voters_reaches_a_robust_design_among_variants(string designs, string expected)
     {
         var folder = Ask($"compare {Timed} --devices 16 --voters 1 {designs}");

@@ -30,8 +30,7 @@ public class OwnVariantTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void An_option_that_every_variant_replaces_is_still_reported() => Assert.Contains(
         "--consensus: warning: has no effect on gmuc.consensus",
-        Ask("compare --consensus raft --variant A:~consensus=hotstuff --variant B:~consensus=ibft --dry-run")
-            .Accepted.Error);
+        Ask("compare --consensus raft --variant Mine:~consensus=hotstuff --dry-run").Accepted.Error);
 
     [Theory]
     [InlineData("compare")]

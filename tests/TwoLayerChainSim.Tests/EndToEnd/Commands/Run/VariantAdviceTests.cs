@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using TwoLayerChainSim.Answers.Figures.Data;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
@@ -51,23 +50,18 @@ public class VariantAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("run", "compression.bits: 8", "--set compression.bits=4")]
-    [InlineData("run", "voters: 2", "--voters 1")]
-    [InlineData("run", "shards: 2", "--set gmuc.shards=1")]
-    [InlineData("run", "scheme: flchain, consensus: raft", "--set flchain.consensus=hotstuff")]
-    [InlineData("compare", "model-size: 2MB", "--parameters 1000")]
-    [InlineData("sweep", "compression.bits: 8", "--axis compression.bits=2,4")]
-    public void An_option_changes_a_variant_without_rivals(string command, string keys, string option)
+    [InlineData("compression.bits: 8", "--set compression.bits=4")]
+    [InlineData("voters: 2", "--voters 1")]
+    [InlineData("shards: 2", "--shards 1")]
+    public void A_variant_is_the_same_with_and_without_rivals(string keys, string option)
     {
-        var scheme = keys.Contains("flchain") ? "scheme: flchain" : "";
+        var file = Save($"compare.variants: {{Mine: {{{keys}}}}}");
 
-        var changed = Ask($"{command} {option}", Save($"compare.variants: {{Mine: {{{keys}}}}}"));
-        var plain = Ask($"{command} {option}", Save($"compare.variants: {{Mine: {{{scheme}}}}}"));
+        var alone = Ask($"run {option}", file);
 
-        Assert.Matches(@"note: the options replace \S+ in 'Mine'", changed.Result.Error);
-        Assert.DoesNotContain("has no effect", changed.Result.Error);
-        Assert.Equal(plain.Measure("delay"), changed.Measure("delay"));
-        Assert.Equal(changed.Measure("delay"), Ask(command, changed.GetPath("config.yaml")).Measure("delay"));
+        var beside = Ask($"sweep --designs flchain,Mine {option}", file);
+        Assert.Contains("has no effect", alone.Result.Error);
+        Assert.Equal(beside.Measure("delay", ("scheme", "mine")), alone.Measure("delay"));
     }
 
     [Theory]
@@ -90,12 +84,10 @@ public class VariantAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             + "--variant Mine:~scheme=central,aggregation.check=";
         string AskText(string command, string end) => CommandReply.Ask($"{command} {Options}{end}", NewFolder()).Text;
 
-        var option = Regex.Match(AskText("run", "reference"), $@"{Cause} .*?, or use (--set \S+=none)\.").Groups[1];
-
-        Assert.True(option.Success);
-        Assert.DoesNotContain(Cause, AskText("run", $"reference {option}"));
-        Assert.Contains(
-            "or use aggregation.check=none in the variant Mine.", AskText("sweep --designs flchain", "reference"));
+        Assert.All(
+            ["run", "sweep --designs flchain"],
+            command => Assert.Matches(
+                $"{Cause} .* or use aggregation.check=none in the variant Mine.", AskText(command, "reference")));
         Assert.DoesNotContain(Cause, AskText("sweep --designs flchain", "none"));
     }
 
