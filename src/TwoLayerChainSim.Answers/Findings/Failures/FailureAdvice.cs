@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Answers.Findings.Caveats;
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Learning.Aggregation;
 using TwoLayerChainSim.Model.Schemes.Chains;
 using TwoLayerChainSim.Model.Schemes.World.Shards;
 
@@ -24,7 +25,7 @@ internal static class FailureAdvice
             yield return new Caveat(
                 CaveatKind.RuinedMean,
                 "Consensus makes all sites agree on the mean, even on a ruined one. A median ignores the huge update: "
-                    + $"try {KeyAdvice.Format("aggregation.rule", "median", ruined)}.");
+                    + $"try {KeyAdvice.Format("aggregation.rule", AggregationCatalog.Median, ruined)}.");
         }
 
         var broken = byCause[FailureCause.TooManyFaultySites];
