@@ -37,10 +37,13 @@ public class DefaultLawTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Equal(holds, used.Average(row => double.Parse(row["value"])) > 0.8);
     }
 
-    [Fact]
-    public void A_table_that_is_learned_at_once_keeps_its_devices_in()
+    [Theory]
+    [InlineData(false, "--sites 2 --devices 8 --episodes 20")]
+    [InlineData(true, "--episodes 60 --replications 1")]
+    public void A_large_or_small_table_keeps_its_devices_in(bool isSmall, string options)
     {
-        var run = Ask($"run --data {RandomData.LargeTable} --label fault --sites 2 --devices 8 --episodes 20");
+        var table = isSmall ? RandomData.SmallTable : RandomData.LargeTable;
+        var run = Ask($"run --data {table} --label fault {options}");
 
         var used = run.ReadRows("metrics.csv").Where(row => row["metric"] == "honest_used" && row["episode"] != "");
 

@@ -41,6 +41,14 @@ internal static class RandomData
         return $"{fault},{fault + (3 * random.NextDouble()):0.000},{fault + (2 * random.NextDouble()):0.000}";
     });
 
+    /// <summary>A table of eight columns, of which each of 40 devices gets six rows.</summary>
+    public static string SmallTable { get; } = Write("small.csv", "fault,a,b,c,d,e,f,g,h", rows: 300, drawRow: random =>
+    {
+        var fault = RandomQuestion.Pick(random, 0, 1);
+        return string.Join(',', Enumerable.Range(0, 8).Select(_ => $"{fault + (3 * random.NextDouble()):0.000}")
+            .Prepend($"{fault}"));
+    });
+
     private static string CreateFolder()
     {
         var folder = Directory.CreateTempSubdirectory("tlc-data-");

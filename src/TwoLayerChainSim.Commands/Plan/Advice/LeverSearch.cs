@@ -35,6 +35,9 @@ internal sealed class LeverSearch(
 
     private const int MaxConfirmationRuns = 150;
 
+    /// <summary>The same for a promising step of a limit, which two unlucky runs could otherwise halve.</summary>
+    private const int MaxRunsAtLimit = 400;
+
     /// <summary>The stake with which a test of a 95th percentile takes 78 runs, and survives two late ones.</summary>
     private const double TolerantStake = 0.75;
 
@@ -140,7 +143,7 @@ internal sealed class LeverSearch(
     {
         var (lever, first) = (estimate.Lever, estimate.StepIndex);
         LeverResult? Judge(int index) =>
-            Test(lever.Steps[index], TotalError, TolerantStake) is ({ } isMet, var samples)
+            Test(lever.Steps[index], TotalError, TolerantStake, MaxRunsAtLimit) is ({ } isMet, var samples)
                 ? CreateResult(lever, index, isMet, samples)
                 : null;
         bool Passes(int index) => Judge(index)?.Status == LeverStatus.Confirmed;
@@ -164,9 +167,10 @@ internal sealed class LeverSearch(
     /// inequality). For a 95th percentile and an error of 4 %, that takes 63 runs without a late episode.
     /// </remarks>
     /// <param name="stake">The share of the evidence that each run puts at risk.</param>
+    /// <param name="maxRuns">The most runs. Beyond the usual number, the evidence must favour the step.</param>
     /// <returns>The outcome, which is null if the runs ended too early, and the runs that were used.</returns>
     private (bool? MeetsTargets, ImmutableArray<PlanSample> Samples) Test(
-        PlanVariation step, double error, double stake = 1)
+        PlanVariation step, double error, double stake = 1, int maxRuns = MaxConfirmationRuns)
     {
         var evidence = targets.Select(_ => 1.0).ToArray();
         var samples = new List<PlanSample>();
@@ -181,8 +185,8 @@ internal sealed class LeverSearch(
             var weakest = evidence.Min();
             var isMet = weakest >= 1 / error;
 
-            // The test gives up on the step once the evidence for a target is below error, or at the limit of runs.
-            if (isMet || weakest < error || samples.Count == MaxConfirmationRuns)
+            var leastEvidence = samples.Count < MaxConfirmationRuns ? error : 1;
+            if (isMet || weakest < leastEvidence || samples.Count == maxRuns)
             {
                 return (isMet, [.. samples]);
             }

@@ -318,7 +318,7 @@ internal sealed class PlanStudy
             Work = EstimateWork(_prepared[point.Key].FirstRun),
             Shards = world.Shards,
             Sites = world.MecNodes,
-            DevicesPerSite = world.DeviceCount / world.MecNodes,
+            DevicesPerSite = world.Tasks * world.DevicesPerMec,
             IsOfSiteSearch = SeeksSites,
             HasRandomOutage = HasOutages && HasTargets,
             Choices = [.. Axes.SelectMany(axis => axis.Keys).Select(key => Flag.Find(key)?.Key ?? key)

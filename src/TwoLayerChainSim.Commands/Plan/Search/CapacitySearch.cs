@@ -117,7 +117,7 @@ internal sealed class CapacitySearch(PlanStudy study, VariationRuns runs, int? m
         PlanVariation[] larger = capacity.IsAtLimit ? [] : [_lever.Steps[result.StepIndex - 1], doubled];
         var curve =
             from size in smaller.Append(result.Step).Concat(larger).DistinctBy(size => size.Name)
-            let samples = Collect(candidate, size)
+            let samples = larger.Contains(size) ? CollectBeyondLimit(candidate, size) : Collect(candidate, size)
             where !samples.IsEmpty
             select (GetWorld(size).DeviceCount, samples);
         capacity = capacity with { Curve = [.. curve] };
@@ -139,6 +139,14 @@ internal sealed class CapacitySearch(PlanStudy study, VariationRuns runs, int? m
     /// <summary>Returns all runs with a number of devices, after making the first few.</summary>
     private ImmutableArray<PlanSample> Collect(PlanCandidate candidate, PlanVariation size) =>
         runs.Collect(candidate, size, FirstRuns);
+
+    /// <summary>Adds runs to a number beyond the capacity if none is late, since a few can be lucky.</summary>
+    private ImmutableArray<PlanSample> CollectBeyondLimit(PlanCandidate candidate, PlanVariation size)
+    {
+        var first = Collect(candidate, size);
+        var isInTime = first.All(run => PlanTarget.ComputeShareOfLimit(study.Targets, run) <= 1);
+        return isInTime && !study.IsQuick ? runs.Collect(candidate, size, PlanSearch.MinRunsOfCloseCall) : first;
+    }
 
     /// <summary>Skips numbers that are late because too few devices share a fixed amount of data.</summary>
     private int FindStart(PlanCandidate candidate)

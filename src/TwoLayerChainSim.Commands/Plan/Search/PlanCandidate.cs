@@ -66,7 +66,7 @@ internal sealed record PlanCandidate(RunKey Key, double Price, double Asked)
 
     public int Sites { get; init; }
 
-    /// <summary>The devices of all tasks at a site, before any change of <see cref="Size"/>.</summary>
+    /// <summary>The most devices of all tasks at a site, before any change of <see cref="Size"/>.</summary>
     public int DevicesPerSite { get; init; }
 
     /// <summary>True if the candidate comes from a <see cref="SiteAxis"/>.</summary>

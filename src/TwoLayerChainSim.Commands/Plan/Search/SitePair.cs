@@ -3,7 +3,7 @@ using TwoLayerChainSim.Engine.Numerics;
 namespace TwoLayerChainSim.Commands.Plan.Search;
 
 /// <summary>One option of a plan that seeks the fewest sites. Fewer sites are cheaper, and then fewer shards.</summary>
-/// <param name="DevicesPerSite">The devices of all tasks at a site.</param>
+/// <param name="DevicesPerSite">The most devices of all tasks at a site.</param>
 internal readonly record struct SitePair(int Sites, int Shards, int DevicesPerSite)
 {
     private int LargestShard => Rounding.Up((double)Sites / Shards);
@@ -25,14 +25,13 @@ internal readonly record struct SitePair(int Sites, int Shards, int DevicesPerSi
             .Sum(stage => stage.Seconds);
         var withinSites = run.MeanSeconds - betweenSites;
 
-        // Fewer sites interfere less, and rounding up the devices gives each a smaller part of the data.
+        // Fewer sites interfere less.
         var devices = Shrink(DevicesPerSite, other.DevicesPerSite);
-        var data = Shrink(other.Sites * other.DevicesPerSite, Sites * DevicesPerSite);
-        var bound = withinSites * devices * devices * Shrink(Sites, other.Sites) * data;
+        var bound = withinSites * devices * devices * Shrink(Sites, other.Sites);
         if (hasSteadyChains)
         {
             var members = Shrink(LargestShard, other.LargestShard);
-            var updates = Shrink(LargestShard * DevicesPerSite, other.LargestShard * other.DevicesPerSite);
+            var updates = Shrink((double)LargestShard / Sites, (double)other.LargestShard / other.Sites);
             var shards = Shrink(Shards, other.Shards);
             bound += betweenSites * members * Math.Min(members, updates) * shards * shards;
         }

@@ -46,7 +46,7 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
     private bool HasRuns => budget.IsOpen && budget.Left > reserved;
 
     /// <summary>True once the remaining runs are needed to confirm a step, in place of a cheaper pair.</summary>
-    private bool IsShortOfRuns => !study.IsQuick && budget.Left <= reserved + (budget.Runs / 4);
+    private bool IsShortOfRuns => !study.IsQuick && budget.Left <= reserved + (budget.Runs / 2);
 
     /// <summary>Adds the pairs between the steps, and makes the first good pair or step the answer.</summary>
     /// <param name="steps">The state after the search for a likely step.</param>
@@ -77,9 +77,12 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
             }
 
             var contenders = LookAt(untried is null ? pairs : pairs.Where(_rows.ContainsKey));
-            if (untried is not null)
+            if (untried is not null && contenders is not null)
             {
-                contenders?.RemoveAll(row => MeasureShare(row) > ClearShare);
+                // A first look that is only just in time is no reason to advise a pair.
+                var doubtful = contenders.Where(row => MeasureShare(row) > ClearShare).ToList();
+                doubtful.ForEach(row => Store(row with { LooksGood = false }));
+                contenders.RemoveAll(doubtful.Contains);
             }
 
             if (contenders is not null && FindGood(contenders) is { } found)
@@ -93,7 +96,34 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
             }
         }
 
-        return Conclude(steps with { UntriedSites = untried }, found: null);
+        var last = ContinueCloseCalls();
+        return Conclude(steps with { UntriedSites = untried >= last?.Sites ? null : untried }, last);
+    }
+
+    /// <summary>Gives the remaining runs to the close calls, the likeliest first; null unless one passes.</summary>
+    private PlanCandidate? ContinueCloseCalls()
+    {
+        PlanCandidate[] promising =
+        [
+            .. from row in _rows.Values
+               where row is { Reason: PlanReason.TooClose, IsOutranked: false }
+               where row.Trial!.Bets.All(bet => bet.LooksMet)
+               orderby row.Trial!.RunsToGo(isHopeful: false), row.Sites, row.Shards
+               select row,
+        ];
+        foreach (var row in promising.TakeWhile(_ => HasRuns))
+        {
+            var open = row with { Verdict = PlanVerdict.Open, Reason = PlanReason.None };
+            var tested = Test(open, first: PlanSearch.Batch, row.Trial!.Runs + budget.Left - reserved);
+            if (tested.Verdict == PlanVerdict.Answer)
+            {
+                return Store(tested);
+            }
+
+            Store(tested.Verdict == PlanVerdict.Open ? Refuse(tested, PlanReason.TooClose) : tested);
+        }
+
+        return null;
     }
 
     private bool IsNew(SitePair pair) => !_rows.ContainsKey(pair) && !IsRuledOut(pair)

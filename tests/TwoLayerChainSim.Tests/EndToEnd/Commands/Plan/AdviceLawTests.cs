@@ -96,6 +96,25 @@ public class AdviceLawTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.DoesNotContain("Inconclusive", plan.Text);
     }
 
+    /// <summary>Dozens of pairs are close calls, and the best is on time in about 98 % of the runs.</summary>
+    [Theory]
+    [Trait("Category", "LongSearch")]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void Many_close_calls_leave_the_runs_for_a_confirmed_number_of_sites(int seed)
+    {
+        var plan = Ask($"plan --devices 40 --deadline 3s --model-size 1MB --seed {seed}");
+
+        Assert.Equal(0, plan.Result.ExitCode);
+        Assert.Matches(@"^Use .* clearly meet your 3 s deadline\. A smaller number is too close to tell", plan.Text);
+        var rows = plan.ReadRows("plan.csv").Where(row => row["runs"] != "0");
+        Assert.Distinct(rows.Select(row => (row["network.mec-nodes"], row["gmuc.shards"])));
+    }
+
+    [Fact]
+    public void The_fullest_site_gives_the_devices_per_site() => Assert.Matches(
+        @"Shards 95 % within .*\b4 3 1 [\d.]+ s <- use", Ask("plan --devices 10 --deadline 1h --quick").Text);
+
     /// <summary>Both numbers of shards are on time in about 98 % of the runs, so either takes hundreds.</summary>
     [Fact]
     [Trait("Category", "LongSearch")]

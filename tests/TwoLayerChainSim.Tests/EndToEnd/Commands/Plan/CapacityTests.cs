@@ -63,6 +63,19 @@ public class CapacityTests(TinyStudy scratch, ITestOutputHelper output) : IClass
         Assert.Contains("More are too close to tell.", plan.Answer);
     }
 
+    /// <summary>In long runs, 28 devices are on time in 98 % of the episodes, and 35 in under 95 %.</summary>
+    [Theory]
+    [Trait("Category", "LongSearch")]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    public void Two_unlucky_runs_do_not_halve_the_most_devices(int seed)
+    {
+        var plan = Run($"plan --sites 4 --deadline 3s --model-size 1MB --designs flchain --seed {seed}");
+
+        Assert.InRange(int.Parse(Regex.Match(plan.Answer, @"^Up to (\d+) devices meet").Groups[1].Value), 24, 32);
+    }
+
     [Fact]
     public void A_few_more_devices_are_late() => More_devices_are_late_with_any_shards(4, "1.5", seed: 1);
 
