@@ -119,8 +119,8 @@ internal static class TraceText
         var deadline = world.Collection.Deadline.TotalSeconds;
 
         // In crowdsensing, devices send data and not updates, and no deadline ends that.
-        var helps = deadlineSeconds < transfer.Seconds / 2 && (deadline == 0 || deadline > transfer.Seconds)
-            && point.Settings.Scheme != CrowdsensingFl.Entry.Name;
+        var helps = transfer.IsUnderDeadline && deadlineSeconds < transfer.Seconds / 2
+            && (deadline == 0 || deadline > transfer.Seconds) && point.Settings.Scheme != CrowdsensingFl.Entry.Name;
         var change = KeyAdvice.Format("collection.deadline", $"{deadlineSeconds}s", point);
         return helps ? $"{wait} {change} would cut it off." : wait;
     }

@@ -45,6 +45,31 @@ public sealed class TraceAnswerTests(TinyStudy scratch) : IClassFixture<TinyStud
         Assert.Contains(",2,updates_aggregated,1,11", File.ReadAllText(Path.Combine(folder, "metrics.csv")));
     }
 
+    [Theory]
+    [InlineData("two-layer --model-size 1kB", 0.02, 80, false)]
+    [InlineData("two-layer --model-size 2MB", 0.02, 80, true)]
+    [InlineData("two-layer --model-size 2MB", 20, 0.02, true)]
+    [InlineData("central --model-size 2MB", 20, 0.02, true)]
+    [InlineData("smart-contract --model-size 2MB", 0.02, 80, true)]
+    [InlineData("central --model-size 2MB --set privacy.group=4", 0.02, 80, true)]
+    public void A_deadline_is_advised_only_where_it_shortens_the_episode(
+        string design, double uplink, double downlink, bool helps)
+    {
+        var rows = Enumerable.Range(0, 12).Select(id => id == 1 ? $"d1,{uplink},{downlink}" : $"d{id},20,80");
+        var traces = string.Join('\n', rows.Prepend("id,uplink (Mbit/s),downlink (Mbit/s)"));
+        string[] list = [.. _files.ListDevices(12, perSite: 4).SelectMany(setting => new[] { "--set", setting })];
+        var command = $"run --episodes 2 --replications 1 --set learning.mode=timing-only --designs {design}";
+        CommandReply Run(params string[] more) => CommandReply.Ask(
+            command, scratch.NewFolder(), ["--traces", _files.Write("traces.csv", traces), .. list, .. more]);
+
+        var before = Run();
+
+        var advice = Regex.Match(before.Text, @"--set (\S+) would cut it off");
+        var after = Run("--set", advice.Success ? advice.Groups[1].Value : "collection.deadline=1s");
+        Assert.Contains("An episode waited", before.Text);
+        Assert.Equal((helps, helps), (advice.Success, after.Measure("delay") < before.Measure("delay") / 2));
+    }
+
     [Fact]
     public void A_sweep_of_a_factor_names_its_range() => Assert.Contains(
         "uplinks × 2 to 4 and downlinks × 1",

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Ledger;
+using TwoLayerChainSim.Model.Schemes.Episodes.Collection;
 
 namespace TwoLayerChainSim.Model.Schemes.Episodes;
 
@@ -27,6 +28,9 @@ internal sealed class DeviceLog(bool timesArrivals)
 
     /// <summary>The devices whose updates a local chain rejected, even if no global block records that.</summary>
     public List<int> RejectedLocally { get; } = [];
+
+    /// <summary>The periods that <c>collection.deadline</c> limits; empty without measured rates.</summary>
+    public List<DeadlineSpan> DeadlineSpans { get; } = [];
 
     public double? FindUploadSeconds(int device) =>
         ArrivedAt.TryGetValue(device, out var end) && TrainedAt!.TryGetValue(device, out var start)

@@ -100,6 +100,7 @@ public static class EpisodeTransfers
 
         var copies = episode.World.Options.Radio.Downlink == DownlinkMode.Multicast ? 1 : devices.Count;
         episode.Traffic.DownlinkBits += copies * sizeBits;
+        episode.NoteDeadline(devices);
         if (episode.World.Measured is { CutsOffDownloads: true })
         {
             var unsentBits =

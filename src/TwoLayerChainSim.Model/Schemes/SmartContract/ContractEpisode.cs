@@ -60,6 +60,7 @@ internal sealed class ContractEpisode(ContractSystem system, Episode episode, Ch
             ? [.. updates.Select(one => one.Device).Where(device => system.Scoring.Appointed?.Contains(device) ?? true)]
             : [.. system.Scoring.Committee.Where(_committeeDownloads.ContainsKey)];
         var window = new WaitingWindow(_world, scorers, episode.AbortUploads);
+        episode.NoteDeadline(window.Span);
         var scored = await RunPhase(window, scorers, (scorer, timeline) => Score(scorer, updates, window, timeline));
         episode.Minimum.Test(scored.Count, selected: Math.Max(system.Scoring.Committee.Length, scorers.Length));
         episode.Log.Voters.AddRange(scored);

@@ -55,6 +55,7 @@ internal sealed class ReferenceUpdate(SimulatedWorld world, int cell, TwoLayerOp
                 return;
             }
 
+            round.Episode.NoteDeadline(round.FullDevices);
             if (world.Measured is { CutsOffDownloads: true } || round.Episode.MayInterrupt(cell))
             {
                 await DownloadWindow.Limit(world, Send());

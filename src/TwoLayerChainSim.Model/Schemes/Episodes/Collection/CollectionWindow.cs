@@ -25,6 +25,7 @@ internal sealed class CollectionWindow : WaitingWindow
         _episode = episode;
         _simulator = episode.World.Simulator;
         _openedAt = _simulator.Now;
+        episode.NoteDeadline(Span);
 
         // After a fork of a mined chain the devices train again, and those that were late get a new chance.
         episode.Participation.MissedCollection.ExceptWith(devices);

@@ -35,6 +35,7 @@ internal class WaitingWindow
         _simulator = world.Simulator;
         _abortTransfers = abortTransfers;
         _countdown = new Countdown(_simulator, devices.Count);
+        Span = new DeadlineSpan(devices, _simulator.Now);
         options ??= world.Options.Collection;
         if (!options.CanCloseEarly)
         {
@@ -52,12 +53,16 @@ internal class WaitingWindow
     /// <summary>True if the window has closed early. Remaining events of its devices must then be ignored.</summary>
     public bool HasClosedEarly { get; private set; }
 
+    /// <summary>The period from the opening to the latest contribution.</summary>
+    public DeadlineSpan Span { get; }
+
     /// <summary>Waits until the window closes.</summary>
     public Task WaitUntilClosed() => _countdown.End();
 
     /// <summary>Stops waiting for a device, because its contribution has arrived or is lost.</summary>
     public void Resolve(int device, bool hasArrived)
     {
+        Span.End = _simulator.Now;
         _awaited?.Remove(device);
         _countdown.Handle();
         if (!hasArrived)

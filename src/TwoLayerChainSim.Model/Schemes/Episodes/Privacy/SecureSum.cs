@@ -80,6 +80,8 @@ internal sealed class SecureSum(Episode episode, MaskingGroups groups)
     private Task RunRound(
         MaskingGroup group, IReadOnlyList<int> devices, (long DownBits, long UpBits) sizes, double cycles = 0)
     {
+        var span = new DeadlineSpan(devices, _world.Simulator.Now);
+        episode.NoteDeadline(span);
         return DownloadWindow.Limit(_world, _world.ForEach(devices.Except(group.CutOff), Exchange));
 
         async Task Exchange(int device)
@@ -102,6 +104,8 @@ internal sealed class SecureSum(Episode episode, MaskingGroups groups)
             {
                 group.CutOff.Add(device);
             }
+
+            span.End = _world.Simulator.Now;
         }
 
         async Task<bool> SendRequest(int device, int cell) =>

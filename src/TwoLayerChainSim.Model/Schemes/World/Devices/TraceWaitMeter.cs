@@ -6,7 +6,11 @@ namespace TwoLayerChainSim.Model.Schemes.World.Devices;
 /// <param name="Trace">The id of the device's trace.</param>
 /// <param name="IsInOutage">True if the rate was zero for most of the transfer.</param>
 /// <param name="WentOffline">True if the trace says that the device was offline for most of the transfer.</param>
-internal sealed record SlowTransfer(string Trace, bool IsUplink, double Seconds, bool IsInOutage, bool WentOffline);
+internal sealed record SlowTransfer(string Trace, bool IsUplink, double Seconds, bool IsInOutage, bool WentOffline)
+{
+    /// <summary>True if it fell into a step that <c>collection.deadline</c> limits. A vote is no such step.</summary>
+    public bool IsUnderDeadline { get; init; }
+}
 
 /// <summary>The waits that measured devices caused in one run.</summary>
 /// <param name="Slowest">The longest transfer that prolonged an episode; null if none did.</param>
@@ -27,8 +31,10 @@ internal sealed class TraceWaitMeter(CellularRates? rates)
 
     /// <summary>Evaluates the transfers of an episode that ends now.</summary>
     /// <param name="training">The longest training time of a device.</param>
+    /// <param name="isUnderDeadline">Returns true if <c>collection.deadline</c> would end a transfer.</param>
     public void AddEpisode(
-        ImmutableArray<int> devices, SimTime start, SimTime now, SimDuration training, long updateBits)
+        ImmutableArray<int> devices, SimTime start, SimTime now, SimDuration training, long updateBits,
+        Func<TimedTransfer, bool> isUnderDeadline)
     {
         var ordinarySeconds = training.TotalSeconds;
         foreach (var links in rates is null ? [] : new[] { rates.Uplinks, rates.Downlinks })
@@ -42,7 +48,7 @@ internal sealed class TraceWaitMeter(CellularRates? rates)
                 var transfer = new SlowTransfer(
                     links.GetTrace(slow.Device).Id, links.IsUplink, seconds,
                     IsInOutage: outage.TotalSeconds > seconds / 2, WentOffline: offline.TotalSeconds > seconds / 2);
-                Report = Report with { Slowest = transfer };
+                Report = Report with { Slowest = transfer with { IsUnderDeadline = isUnderDeadline(slow) } };
             }
         }
 
