@@ -18,10 +18,12 @@ internal static class LoadLimitText
     {
         var world = scenario.Settings.World;
         var blocks = $"a larger {NameBlockLimits(world)}";
-        var links = world.BackboneFile is null ? "a faster --backhaul" : "faster links";
+        var links = world.BackboneFile is null ? $"a faster {KeyAdvice.Name(Flag.Backhaul, scenario)}" : "faster links";
         var sharesPort = world.Backbone.Port == PortSharing.Shared;
         var members = world.Gmuc.CountValidators(ShardLayout.ListSites(world).Max(sites => sites.Length));
-        var validators = sharesPort && members > PlanSettings.MinSites ? " or fewer --validators" : string.Empty;
+        var validators = sharesPort && members > PlanSettings.MinSites
+            ? $" or fewer {KeyAdvice.Name(Flag.Validators, scenario)}"
+            : string.Empty;
         var lastingLeader = KeyAdvice.Format(ChainOptions.LeaderKey, "elected", scenario);
         var slowStart = scenario.Uses("backbone.slow-start") && world.Backbone.SlowStart && scenario.RotatesLeaders
             ? " and each new leader's slow start"

@@ -72,16 +72,18 @@ internal static class PaymentCaveats
                 CaveatKind.Overspending, $"The budget does not limit the own rewards of {rewarding}.");
         }
 
-        var runs = points.Where(point => point.Settings.PaysByIncentive).SelectMany(point => point.Counts);
+        var paying = points.Where(point => point.Settings.PaysByIncentive);
+        var runs = paying.SelectMany(point => point.Counts);
         if (Overspending.FindWorst(runs.Select(run => run.Pay?.Overspending)) is var (isOfGame, bill, budget))
         {
+            var option = KeyAdvice.Name(Flag.Budget, paying.Select(point => point.Run.Scenario));
             var cause = isOfGame
                 ? $"{GameBudget}), which caps only the exact prices"
                 : $"{ContractBudget}), since rewards for blocks and relaying come on top";
             yield return new Caveat(
                 CaveatKind.Overspending,
                 $"A bill of {FormatTokens(bill)} tokens exceeds the budget of {FormatTokens(budget)} ({cause}. "
-                    + $"{Flag.Budget.Option} caps the whole bill.");
+                    + $"{option} caps the whole bill.");
         }
     }
 

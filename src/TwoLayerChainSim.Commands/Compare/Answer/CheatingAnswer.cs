@@ -14,8 +14,6 @@ namespace TwoLayerChainSim.Commands.Compare.Answer;
 /// <remarks>Each incentive has its own currency, so amounts are multiples of the cost of honest work.</remarks>
 internal sealed class CheatingAnswer
 {
-    public const string Remedy = "--set pay-for=fresh-work";
-
     public static readonly string SmallGroups =
         $"The test passes all updates if it sees fewer than {FreshWork.MinUpdates}, as it can at a small site.";
 
@@ -34,6 +32,9 @@ internal sealed class CheatingAnswer
     private CheatingOption[] Rows => field ??= [.. _options, .. CheatingDecision.ListOtherDesigns(_results.Studies)];
 
     private CheatingOption[] Paid => field ??= [.. _options.Where(option => option.Poisoned is not null)];
+
+    public static string NameRemedy(params IEnumerable<ResolvedScenario> points) =>
+        KeyAdvice.Format("pay-for", "fresh-work", points);
 
     /// <summary>Builds the verdict, its table and its figure; null unless attackers could have been paid.</summary>
     public static ReportContent? Build(ComparisonResult results)
@@ -116,7 +117,8 @@ internal sealed class CheatingAnswer
         var loss = options.SelectMany(option => option.Ridden.Zip(option.Tested))
             .Max(pair => 1 - (pair.Second.HonestPay.Average() / pair.First.HonestPay.Average()));
         var honest = loss >= 0.005 ? $"lose up to {100 * loss:0} % of" : "keep";
-        return $"Paying only for fresh work ({Remedy}) leaves a free rider a profit of {Phrases.Join(profits)}; "
+        var remedy = NameRemedy(options.Select(option => option.Point.GetScenario(option.Design)));
+        return $"Paying only for fresh work ({remedy}) leaves a free rider a profit of {Phrases.Join(profits)}; "
             + $"honest devices {honest} their pay. {limit}";
     }
 

@@ -102,7 +102,7 @@ internal sealed class DeviceReport(
             var canHelp = point.Settings.PaysByIncentive && point.Settings.World.Privacy.Group == 0;
             if (canHelp && point.Attacks.RidesFree && totals is { HasAttackerProfit: true })
             {
-                yield return $"A remedy is {CheatingAnswer.Remedy}; "
+                yield return $"A remedy is {CheatingAnswer.NameRemedy(point.Run.Scenario)}; "
                     + "compare --incentive stackelberg,contract measures it.";
             }
         }

@@ -5,6 +5,7 @@ using TwoLayerChainSim.Commands.Plan.Advice;
 using TwoLayerChainSim.Commands.Plan.Questions;
 using TwoLayerChainSim.Commands.Plan.Results;
 using TwoLayerChainSim.Commands.Plan.Search;
+using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Studies.Tables;
 using static TwoLayerChainSim.Commands.Plan.Answer.PlanWords;
 
@@ -36,6 +37,9 @@ internal sealed class CapacityAnswer : PlanAnswer
     protected override string Scope => string.Empty;
 
     protected override ImmutableArray<PlanCandidate> Rows => _result.Shards?.Rows ?? base.Rows;
+
+    protected override IEnumerable<PlanVariation> OfferedChanges =>
+        _result.Doubling.Recommended.Take(1).Select(way => way.Step);
 
     private bool IsConfirmed => _best.Verdict == PlanVerdict.Answer;
 
@@ -152,7 +156,8 @@ internal sealed class CapacityAnswer : PlanAnswer
     private string DescribeLimitOfVoters() =>
         _capacity.IsAtLimit && CrowdedSites.CountVoters(Study.ScenarioOf(_best)) == CrowdedSites.MaxVoters
             ? $"The search ends at {CrowdedSites.MaxVoters} voters per site, since more are slow to simulate. "
-                + "--devices checks a larger number, and --voters lets fewer vote."
+                + $"--devices checks a larger number, and {KeyAdvice.Name(Flag.Voters, Study.Scenario)} lets fewer "
+                + "vote."
             : string.Empty;
 
     private string Advise(int devices, ImmutableArray<PlanSample> runs)

@@ -36,6 +36,10 @@ internal sealed class DeadlineAnswer : PlanAnswer
 
     public override string? LikelyAnswer => _verdict.Outcome == DeadlineOutcome.LikelyMet ? _verdict.Text : null;
 
+    protected override IEnumerable<PlanVariation> OfferedChanges =>
+        _result.Advice.Recommended.Concat(_result.Advice.FoundHeadroom).Append(_result.FewerDevices?.Result)
+            .OfType<LeverResult>().Select(change => change.Step);
+
     private PlanTarget Deadline => Study.Deadline;
 
     private string Title => $"Episodes with {Names(_chosen)}"

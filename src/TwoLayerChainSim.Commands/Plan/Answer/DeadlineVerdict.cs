@@ -88,7 +88,9 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
             return string.Empty;
         }
 
-        var name = Phrases.Capitalise(other.Name) + (other.HasShards ? $" with {Shards}" : string.Empty);
+        string[] terms = [other.HasShards ? Shards : "", VariantText.Find(study)?.OtherKeys ?? ""];
+        var kept = Phrases.Join(terms.Where(term => term.Length > 0));
+        var name = Phrases.Capitalise(other.Name) + (kept.Length > 0 ? $" with {kept}" : string.Empty);
         var seconds = study.Deadline.Measure(remedy.Samples);
         var duringOutage = study.Scenario.Settings.Plan.Outages > 0 ? " even with the outage" : string.Empty;
         var success = $"meets it{duringOutage}, in {Number(seconds)} s";

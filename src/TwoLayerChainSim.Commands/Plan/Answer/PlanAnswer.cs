@@ -55,6 +55,9 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
     protected string Workforce => WorkforceText.Describe(
         (result.Chosen ?? State.Candidates.LastOrDefault(row => row.Samples.Count > 0))?.Samples ?? []);
 
+    /// <summary>The changes to the chosen candidate that the short answer offers.</summary>
+    protected virtual IEnumerable<PlanVariation> OfferedChanges => [];
+
     protected VariantStyle Style => field ??= new(Study);
 
     /// <summary>The reason why no capacity was found. The fewest devices may still just meet the deadline.</summary>
@@ -125,8 +128,14 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
         var leftOut = CandidateCaveats.DescribeLeftOutShards(Study.HasShardList ? Rows : []);
         var load = new LoadText(Study, State);
         var validators = Findings.AdviseOnValidators();
+        var variant = DescribeVariant();
+        if (variant.Length > 0 && answer.ShownTable is { } table)
+        {
+            answer = answer with { BriefTable = table with { Note = $"{table.Note} {variant}".TrimStart() } };
+        }
+
         var verdict = $"{Scope}{answer.Verdict} {validators.Result}".TrimEnd();
-        var explanation = answer.Explanation.Prepend(validators.Advice).Concat(load.Explain())
+        var explanation = answer.Explanation.Prepend(validators.Advice).Append(variant).Concat(load.Explain())
             .Concat(leftOut).Concat(BottleneckText.Describe(Study, result.Bottleneck))
             .Append(BottleneckText.DescribeScenario(result))
             .Append(FailureText.Describe(result.Failures))
@@ -155,6 +164,26 @@ internal abstract class PlanAnswer(PlanStudy study, PlanResult result)
             .MoveToSection("What could change?", DeadlineFigure.Id, "remedies", "headroom", "refused-candidate")
             .MoveToSection("How safe is the global chain?", ShardFigure.Id, "capture")
             .MoveToSection("What if an assumption is wrong?", figureId: null, "assumption");
+    }
+
+    /// <summary>Says how to follow the advice for a user's variant; otherwise empty.</summary>
+    private string DescribeVariant()
+    {
+        if (VariantText.Find(Study) is not { } variant)
+        {
+            return string.Empty;
+        }
+
+        // The search itself may have varied the design, or a key of the variant.
+        List<PlanVariation> changes = [];
+        if (State.Candidates.Length > 1 && result.Chosen is { } chosen)
+        {
+            var keys = chosen.Choices.Select(choice => new ScenarioOverride(choice.Key, choice.Value));
+            var choice = new PlanVariation("choice", "the chosen option", [.. keys]);
+            changes.AddRange(variant.IsMadeInVariant(choice) ? [choice] : []);
+        }
+
+        return variant.Describe([.. changes, .. OfferedChanges]);
     }
 
     private Verdict CreateTargetVerdict()

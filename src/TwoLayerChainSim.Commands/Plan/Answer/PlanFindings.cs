@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Answers.Findings;
 using TwoLayerChainSim.Answers.Findings.Caveats;
+using TwoLayerChainSim.Answers.Formatting;
 using TwoLayerChainSim.Commands.Plan.Advice;
 using TwoLayerChainSim.Commands.Plan.Questions;
 using TwoLayerChainSim.Commands.Plan.Results;
@@ -82,8 +83,9 @@ internal sealed class PlanFindings(PlanStudy study, PlanResult result)
         }
 
         var risk = study.HasAttackers ? $", which has a risk of {FormatRisk(safe.Risk)}" : string.Empty;
+        var change = KeyAdvice.Format(Flag.Validators, safe.Validators, study.Scenario);
         return ($"The smallest safe number of validators is {safe.Validators}.",
-            $"Ask again with {Flag.Validators.Option} {safe.Validators} for {Names(safest)}{risk}.");
+            $"Ask again with {change} for {Names(safest)}{risk}.");
     }
 
     /// <summary>Says what the question's outage costs besides time; nothing without one.</summary>

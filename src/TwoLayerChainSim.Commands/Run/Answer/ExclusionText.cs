@@ -103,10 +103,14 @@ internal sealed class ExclusionText(ObservedPoint point)
     }
 
     /// <summary>Names the settings with which reputations keep nobody out; empty if they are in use.</summary>
-    public string DescribeSwitch() => Thresholds.Length == 0
-        ? string.Empty
-        : $"{point.Label} selects by reputation even without an incentive; turn that off with "
-            + $"{string.Join(' ', Thresholds.Select(one => $"--set {one.Key}=0"))}.";
+    public string DescribeSwitch()
+    {
+        var changes = Thresholds.Select(threshold => KeyAdvice.Format(threshold.Key, 0, point.Run.Scenario));
+        return Thresholds.Length == 0
+            ? string.Empty
+            : $"{point.Label} selects by reputation even without an incentive; turn that off with "
+                + $"{string.Join(' ', changes)}.";
+    }
 
     /// <summary>Offers the comparison without reputations, if the user chose attackers or an incentive.</summary>
     public IEnumerable<FollowUp> ListFollowUps()

@@ -50,7 +50,8 @@ internal sealed class HiringText(PayDecision decision, ObservedPoint point)
         if (point.Settings.Budget < enough && IncentiveCatalog.HasContract(point.Settings.Incentive))
         {
             // The contract's price depends on a device's record, which only hired devices earn.
-            return $"{opening}; {Flag.Budget.Option} enough gives the cost of all willing ones.";
+            var change = KeyAdvice.Format(Flag.Budget, "enough", point.Run.Scenario);
+            return $"{opening}; {change} gives the cost of all willing ones.";
         }
 
         return $"{opening}; about {FormatBudget(enough)} tokens hire all willing ones in any episode.";

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using TwoLayerChainSim.Answers.Figures.Data;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
@@ -89,6 +90,40 @@ public class VariantAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             command => Assert.Matches(
                 $"{Cause} .* or use aggregation.check=none in the variant Mine.", AskText(command, "reference")));
         Assert.DoesNotContain(Cause, AskText("sweep --designs flchain", "none"));
+    }
+
+    [Theory]
+    [InlineData("--devices 40 --deadline 2.4s", "scheme=two-layer,compression.bits=8", "compression.bits=8")]
+    [InlineData("--devices 16 --deadline 2s", "scheme=flchain-edge,model-size=1MB", "model-size=1MB")]
+    public void A_remedy_works_when_it_is_set_in_the_variant(string question, string keys, string kept)
+    {
+        CommandReply Plan(string variant) => CommandReply.Ask(
+            $"plan --environment public-lte --backhaul 5Mbit/s --sites 4 --quick {question} --variant Mine:~{variant}",
+            NewFolder());
+
+        var missed = Plan(keys).Text;
+
+        Assert.Contains($"Each change keeps the other keys of Mine ({kept}).", missed);
+        var step = Regex.Match(missed, @"In the variant Mine, set (.+?) for ").Groups[1].Value;
+        var changes = Regex.Matches(step, @"([\w.-]+)=[^ ,]+");
+        var replaced = changes.Select(change => change.Groups[1].Value)
+            .Append(Regex.Match(step, @"in place of ([\w-]+)").Groups[1].Value);
+        var others = keys.Split(',').ExceptBy(replaced, pair => pair.Split('=')[0]);
+        var followed = Plan(string.Join(',', others.Concat(changes.Select(change => change.Value))));
+        Assert.StartsWith("Mine with 1 shard meets your", followed.Text);
+    }
+
+    [Fact]
+    public void The_hint_on_validators_names_the_variant_that_sets_them()
+    {
+        string Plan(string validators) => CommandReply.AskVerbose(
+            $"plan --sites 8 --devices 16 --shards 1 --compromised 1 --quick --variant Mine:~validators={validators}",
+            NewFolder()).Text;
+
+        var hint = Regex.Match(Plan("2"), @"Ask again with validators=(\d+) in the variant Mine");
+
+        Assert.True(hint.Success);
+        Assert.DoesNotContain("Ask again", Plan(hint.Groups[1].Value));
     }
 
     [Theory]
