@@ -15,11 +15,11 @@ internal sealed class VariantText(Variant variant)
     /// <summary>The words for the keys that another design inherits; empty if the variant has only a scheme.</summary>
     public string OtherKeys => Settings.Length == 0 ? string.Empty : $"the other keys of {variant.Name}";
 
-    private string[] Settings => field ??=
+    private (string Key, string Value)[] Settings => field ??=
     [
         .. variant.Changes.Where(change => change.Key.Path != DesignNames.Key)
-            .Select(change => $"{change.Key.Path}={change.Value.Yaml}"),
-        .. variant.Flags.Select(flag => $"{flag.Key}={flag.Value}"),
+            .Select(change => (change.Key.Path, change.Value.Yaml)),
+        .. variant.Flags.Select(flag => (flag.Key, flag.Value)),
     ];
 
     /// <returns>Null unless the plan is for a variant that the user wrote.</returns>
@@ -44,7 +44,11 @@ internal sealed class VariantText(Variant variant)
             return string.Empty;
         }
 
-        var kept = Settings.Length == 0 ? "" : $"Each change keeps {OtherKeys} ({Phrases.JoinFirst(Settings)}).";
+        var pairs = Phrases.JoinFirst(
+            from setting in Settings
+            where !changes.All(change => change.Changes.Select(GetKey).Contains(Flag.GetKey(setting.Key)))
+            select $"{setting.Key}={setting.Value}");
+        var kept = pairs.Length == 0 ? string.Empty : $"Each change keeps {OtherKeys} ({pairs}).";
         string[] steps = [.. changes.Where(IsMadeInVariant).Select(DescribeStep)];
         return steps.Length == 0
             ? kept

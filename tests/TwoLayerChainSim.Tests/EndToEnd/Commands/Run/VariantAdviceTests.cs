@@ -93,9 +93,9 @@ public class VariantAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Theory]
-    [InlineData("--devices 40 --deadline 2.4s", "scheme=two-layer,compression.bits=8", "compression.bits=8")]
-    [InlineData("--devices 16 --deadline 2s", "scheme=flchain-edge,model-size=1MB", "model-size=1MB")]
-    public void A_remedy_works_when_it_is_set_in_the_variant(string question, string keys, string kept)
+    [InlineData("--devices 16 --deadline 1.6s", "scheme=two-layer,compression.bits=8")]
+    [InlineData("--devices 8 --deadline 1.5s", "scheme=flchain-edge,model-size=1MB,compression.bits=8")]
+    public void A_remedy_works_when_it_is_set_in_the_variant(string question, string keys)
     {
         CommandReply Plan(string variant) => CommandReply.Ask(
             $"plan --environment public-lte --backhaul 5Mbit/s --sites 4 --quick {question} --variant Mine:~{variant}",
@@ -103,7 +103,7 @@ public class VariantAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         var missed = Plan(keys).Text;
 
-        Assert.Contains($"Each change keeps the other keys of Mine ({kept}).", missed);
+        Assert.Contains("Each change keeps the other keys of Mine (compression.bits=8", missed);
         var step = Regex.Match(missed, @"In the variant Mine, set (.+?) for ").Groups[1].Value;
         var changes = Regex.Matches(step, @"([\w.-]+)=[^ ,]+");
         var replaced = changes.Select(change => change.Groups[1].Value)
