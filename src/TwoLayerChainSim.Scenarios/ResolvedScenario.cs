@@ -194,7 +194,7 @@ internal sealed class ResolvedScenario
 
     /// <summary>Returns false for a shorthand that other keys express completely.</summary>
     internal bool IsReadByRuns(ScenarioKey key) =>
-        !key.IsShorthand || (key.Path == Shorthands.Devices && Settings.World.MissingDevices > 0);
+        !key.IsShorthand || (key.Path == Shorthands.Devices && Settings.World.NeedsTotal);
 
     /// <summary>Returns the value that stands for an omitted key.</summary>
     public static ScenarioValue GetDefault(ScenarioKey key) =>

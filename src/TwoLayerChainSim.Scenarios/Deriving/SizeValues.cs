@@ -36,10 +36,11 @@ internal static class SizeValues
 
         // A plan states the devices per site of each candidate, and its total still holds.
         var planned = values.Scenario.Settings.Plan.Devices;
-        if ((values.World with { TotalDevices = planned }).MissingDevices > 0)
+        if ((values.World with { TotalDevices = planned }).NeedsTotal)
         {
             values.Imply(PlannedDevicesKey, Shorthands.Devices, planned);
         }
+
         if (table is not null)
         {
             FitToTable(values, table);

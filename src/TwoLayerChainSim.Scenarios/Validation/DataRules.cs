@@ -1,4 +1,6 @@
 using TwoLayerChainSim.Model.Learning;
+using TwoLayerChainSim.Model.Learning.Data;
+using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Scenarios.Files.Training;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Settings;
@@ -60,16 +62,44 @@ internal sealed class DataRules(ResolvedScenario scenario, IReadOnlySet<string> 
         Demand(GetYaml("learning.model") != "cnn", "learning.model", "a table has no pixels", "mlp or softmax");
 
         // A run without training may ask about a deployment of any size, with devices like those of the table.
-        var devices = table.DeviceCount > 0 ? $" with {table.DeviceCount} devices" : "";
+        if (learning.Mode != LearningMode.Real || table.Sites.IsEmpty)
+        {
+            return;
+        }
+
         var (key, wayOut) = table.HasFileSites
             ? (DataFiles.PathKey, "join the files into one")
-            : (DataFiles.SiteKey, "this column");
-        var sizes = world.DeviceList is null ? "--sites, --devices and --tasks" : "the list of devices";
+            : (DataFiles.SiteKey, "leave out this column");
+        var (difference, repair) = DescribeDifference(world, table);
         Demand(
-            learning.Mode != LearningMode.Real || table.Sites.IsEmpty || world.HasSitesOfTable, key,
-            $"it names {table.Sites.Length} sites{devices}, but the scenario has {world.MecNodes} sites with "
-            + $"{world.DeviceCount} devices",
-            $"one task of the table's size; leave out {sizes}, or {wayOut}",
+            world.HasRowsOfSites, key, difference,
+            $"training in one task of the table's size; {repair}, {wayOut}, or simulate only delays with "
+            + "--set learning.mode=timing-only",
             Flag.Sites.Key, Flag.Devices.Key);
+    }
+
+    /// <summary>Names the first size in which a deployment differs from its table.</summary>
+    private static (string Difference, string Repair) DescribeDifference(WorldOptions world, EncodedTable table)
+    {
+        var sites = $"it names {table.Sites.Length} sites";
+        if (!world.HasSitesOfTable)
+        {
+            return ($"{sites}, but the scenario has {world.MecNodes}", "leave out --sites");
+        }
+
+        if (world.Load.Tasks > 1)
+        {
+            return ($"its rows are those of one task, but the scenario has {world.Tasks}", "leave out --tasks");
+        }
+
+        if (!world.HasOneTaskPerSite)
+        {
+            var key = world.Load.Tasks > 0 ? FlagTranslator.TaskCellsKey : "gmuc.shard-mec-nodes";
+            return ($"{sites}, but {world.CellsOfAllTasks} take part", $"change {key}");
+        }
+
+        return (
+            $"the table names {table.DeviceCount} devices, but the scenario has {world.DeviceCount}",
+            "leave out --devices");
     }
 }

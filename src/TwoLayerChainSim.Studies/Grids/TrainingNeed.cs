@@ -136,7 +136,7 @@ internal static class TrainingNeed
         // Unless the user set their number, the rows are divided anew for each size.
         var fewestRows = learning.Partition == PartitionKind.LabelShards ? learning.LabelShards.ShardsPerDevice : 1;
         var rowsPerDevice = learning.UsesAllSamples ? fewestRows : learning.SamplesPerDevice;
-        var rows = world.HasSitesOfTable
+        var rows = world.HasRowsOfSites
             ? (long)world.MecNodes * table.Sites.Min(site => site.Samples.Length)
             : table.Data.Train.Count;
         return (long)world.DeviceCount * rowsPerDevice <= rows;

@@ -37,7 +37,7 @@ internal static class PortableScenario
         string[] attackKeys = point.Settings.World.Learning.ProgramFacts is { Attacks: true }
             ? [AttackSuite.LabelKey, AttackSuite.UpdateKey]
             : [];
-        var sizeKey = point.Settings.World.MissingDevices > 0 ? Shorthands.Devices : Flag.Devices.Key;
+        var sizeKey = point.Settings.World.NeedsTotal ? Shorthands.Devices : Flag.Devices.Key;
         string[] kept = [.. AlwaysWritten, sizeKey, .. attackKeys, .. TargetedClasses.ListDecidingKeys(point)];
         bool IsKept(string key) => kept.Contains(key) || (isNamedByVoters && key == Flag.Voters.Key);
         var reduced = ScenarioReduction.Reduce(wanted, IsKept);

@@ -113,7 +113,7 @@ internal sealed class SampleDivision(ScenarioSettings settings, SimulatedWorld w
         var all = Enumerable.Range(0, table.Data.Train.Count);
         if (table.DeviceCount == 0)
         {
-            return world.Options.HasSitesOfTable ? DealBySite() : Deal([.. all], _devices);
+            return world.Options.HasRowsOfSites ? DealBySite() : Deal([.. all], _devices);
         }
 
         if (_devices > table.DeviceCount)
@@ -139,6 +139,12 @@ internal sealed class SampleDivision(ScenarioSettings settings, SimulatedWorld w
 
         ImmutableArray<ImmutableArray<int>> Deal(int[] rows, int devices)
         {
+            // A list may leave a site empty in a run without training.
+            if (devices == 0)
+            {
+                return [];
+            }
+
             var needed = (long)devices * (_learning.UsesAllSamples ? 1 : _learning.SamplesPerDevice);
             if (needed > rows.Length)
             {

@@ -256,7 +256,7 @@ internal sealed class ComparisonTranslator(ResolvedScenario scenario)
             : CreateTimingStudy(own, [designs]);
         var isTimedAlready = study.Base.ConfigHash == delays.Base.ConfigHash
             && study.WarmUpEpisodes == delays.WarmUpEpisodes
-            && sizes.Values.Contains(size) && own.Settings.World.MissingDevices == 0
+            && sizes.Values.Contains(size) && !own.Settings.World.NeedsTotal
             && !designs.Variants.Any(HasOwnSize);
         return isTimedAlready ? SelectSize(size) : study with { Purpose = RunPurpose.Deployment };
     }

@@ -29,7 +29,7 @@ internal sealed class SiteEvaluation(FederatedTask task, GlobalModel global, IHa
     /// <summary>Returns the result of each site that has test rows, by its position in the table.</summary>
     public Dictionary<int, EvaluationResult>? ScoreOnOwnRows(SimulatedWorld world)
     {
-        if (task.Learning is not RealLearning learning || !world.Options.HasSitesOfTable)
+        if (task.Learning is not RealLearning learning || !world.Options.HasRowsOfSites)
         {
             return null;
         }

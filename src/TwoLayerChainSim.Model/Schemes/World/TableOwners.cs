@@ -46,8 +46,8 @@ internal static class TableOwners
         var drawn = Draw(topology.PhysicalDeviceCount, table.DeviceCount, random);
         if (options.ListsDevicesOfTable)
         {
-            var owners = new NodeNames(table.DeviceNames);
-            return [.. devices.Select(device => owners.Find(device.Listed!.Id!)!.Value)];
+            var names = new NodeNames(table.DeviceNames);
+            return [.. devices.Select(device => names.Find(device.Listed!.Id!)!.Value)];
         }
 
         if (options.Sites.TableNames.IsEmpty)
@@ -55,10 +55,27 @@ internal static class TableOwners
             return drawn;
         }
 
-        var (places, counts) = (FindPlaces(options, streams), options.TableDevices!);
-        var firstOwners = Array.ConvertAll(places, place => counts.Take(place).Sum());
-        return [.. devices.Select(device => firstOwners[device.Cell] + device.IndexInCell)];
+        // With another number of devices than the table's, those of a site are like its own.
+        var places = FindPlaces(options, streams);
+        var counts = CountOwners(table);
+        var devicesByCell = devices.ToLookup(device => device.Cell);
+        var owners = new int[topology.PhysicalDeviceCount];
+        foreach (var (place, cell) in places.Select((place, cell) => (place, cell)).Order())
+        {
+            var (first, count) = (counts.Take(place).Sum(), devicesByCell[cell].Count());
+            var ofSite = count == counts[place] ? Enumerable.Range(0, count) : Draw(count, counts[place], random);
+            foreach (var (device, owner) in devicesByCell[cell].Zip(ofSite))
+            {
+                owners[device.Id] = first + owner;
+            }
+        }
+
+        return owners;
     }
+
+    /// <summary>Returns for each of a table's devices the position of its name in <see cref="ListPlaces"/>.</summary>
+    public static int[] ListPlacesOfOwners(EncodedTable table) =>
+        [.. CountOwners(table).SelectMany((count, place) => Enumerable.Repeat(place, count))];
 
     /// <summary>Returns the table's name of each identity; empty if the table names no devices.</summary>
     public static string[] NameDevices(WorldOptions options, Topology topology, RandomStreams streams)
@@ -80,4 +97,9 @@ internal static class TableOwners
         var rest = devices % owners;
         return [.. Enumerable.Range(0, devices - rest).Select(device => device % owners), .. drawn[..rest].Order()];
     }
+
+    /// <summary>Counts the table's devices at each of <see cref="ListPlaces"/>.</summary>
+    private static int[] CountOwners(EncodedTable table) => table.Sites.IsEmpty
+        ? [.. Enumerable.Repeat(1, table.DeviceCount)]
+        : [.. table.Sites.Select(site => site.DeviceCount)];
 }

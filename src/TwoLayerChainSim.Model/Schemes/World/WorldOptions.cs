@@ -77,15 +77,10 @@ public sealed record WorldOptions
     internal int TotalDevices { get; init; }
 
     /// <summary>How many of the <see cref="CellsOfAllTasks"/> have one device fewer, to give the total.</summary>
-    /// <remarks>A total counts only as long as <see cref="DevicesPerMec"/> is its share, rounded up.</remarks>
-    internal int MissingDevices
-    {
-        get
-        {
-            var missing = ((long)CellsOfAllTasks * DevicesPerMec) - TotalDevices;
-            return TotalDevices > 0 && missing > 0 && missing < CellsOfAllTasks ? (int)missing : 0;
-        }
-    }
+    internal int MissingDevices => HasTotal ? (int)(((long)CellsOfAllTasks * DevicesPerMec) - TotalDevices) : 0;
+
+    /// <summary>True if <see cref="DevicesPerMec"/> alone would give another number than the total.</summary>
+    internal bool NeedsTotal => MissingDevices > 0 || (OverrulesTable && TableDevicesOfEqualShare is not null);
 
     /// <summary>Counts the devices in the first of the <see cref="CellsOfAllTasks"/>.</summary>
     /// <remarks>The devices that a total lacks are missing at even intervals, so areas also differ by one.</remarks>
@@ -93,14 +88,27 @@ public sealed record WorldOptions
         (int)((cells * DevicesPerMec) - (cells * MissingDevices / Math.Max(1, CellsOfAllTasks)));
 
     /// <summary>The devices of each site in a table's order, if they are exactly those it names; else null.</summary>
-    internal int[]? TableDevices => CanFollowTable ? Learning.Table?.CountDevicesBySite(MecNodes, DevicesPerMec) : null;
+    internal int[]? TableDevices => OverrulesTable ? null : TableDevicesOfEqualShare;
 
-    /// <summary>True if each site has the rows that a table gives it.</summary>
-    internal bool HasSitesOfTable => CanFollowTable && Learning.Table?.Sites.Length == MecNodes
-        && (Learning.Table.DeviceCount == 0 || TableDevices is not null);
+    /// <summary>True if the sites are those that a table names, whatever their devices and tasks.</summary>
+    internal bool HasSitesOfTable => Learning.Table?.Sites.Length == MecNodes;
 
-    private bool CanFollowTable => DeviceList is null && Load.Tasks <= 1 && CellsOfAllTasks == MecNodes
-        && (MissingDevices == 0 || Learning.Table?.DeviceCount is 0 || Learning.Table?.DeviceCount == TotalDevices);
+    /// <summary>True if each site can train on the rows that a table gives it, and no device repeats.</summary>
+    internal bool HasRowsOfSites => HasSitesOfTable && HasOneTaskPerSite
+        && (Learning.Table!.DeviceCount == 0 || DeviceList is not null || TableDevices is not null);
+
+    /// <summary>True if each site has devices of exactly one task.</summary>
+    internal bool HasOneTaskPerSite => Load.Tasks <= 1 && CellsOfAllTasks == MecNodes;
+
+    /// <summary>A total counts only as long as <see cref="DevicesPerMec"/> is its share, rounded up.</summary>
+    private bool HasTotal => TotalDevices > (long)CellsOfAllTasks * (DevicesPerMec - 1)
+        && TotalDevices <= (long)CellsOfAllTasks * DevicesPerMec;
+
+    private bool OverrulesTable => HasTotal && TotalDevices != Learning.Table?.DeviceCount;
+
+    /// <summary>Without a total, a table's share of devices per site stands for its devices.</summary>
+    private int[]? TableDevicesOfEqualShare =>
+        DeviceList is null && HasOneTaskPerSite ? Learning.Table?.CountDevicesBySite(MecNodes, DevicesPerMec) : null;
 
     /// <summary>Mean number of identities per device; above 1 if malicious devices hold sybil identities.</summary>
     internal double IdentitiesPerDevice => 1 + (Attacks.MaliciousFraction * (Attacks.SybilIdentities - 1));

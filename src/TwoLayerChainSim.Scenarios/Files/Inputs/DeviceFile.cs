@@ -92,6 +92,12 @@ internal static class DeviceFile
             throw CreateError(
                 scenario, $"{prefix}task {task} gets no device; lower load.tasks, or raise load.task-cells");
         }
+
+        var streams = new RandomStreams(scenario.Seed, replication);
+        if (scenario.Trains && DescribeConflictWithTable(topology, world, streams) is { } conflict)
+        {
+            throw CreateError(scenario, prefix + conflict);
+        }
     }
 
     /// <summary>Returns the number of listed devices in each cell of replication 0.</summary>
@@ -157,6 +163,11 @@ internal static class DeviceFile
                 + "gmuc.shards");
         }
 
+        if (DescribeConflictWithTable(topology, world, new RandomStreams(scenario.Seed, 0)) is { } conflict)
+        {
+            yield return CreateWarning(conflict);
+        }
+
         if (list.Rates is not null && world.IsWired)
         {
             yield return CreateWarning(
@@ -186,6 +197,37 @@ internal static class DeviceFile
     {
         var taskByDevice = WorldLayout.AssignTasks(topology, FederatedTask.TasksOfCells(world));
         return Enumerable.Range(0, world.Tasks).Except(taskByDevice).Cast<int?>().FirstOrDefault();
+    }
+
+    /// <summary>Says why a site would not have the rows that a table gives it; null if all have theirs.</summary>
+    private static string? DescribeConflictWithTable(Topology topology, WorldOptions world, RandomStreams streams)
+    {
+        if (!world.HasSitesOfTable)
+        {
+            return null;
+        }
+
+        var table = world.Learning.Table!;
+        var places = TableOwners.FindPlaces(world, streams);
+        var otherWayOut = table.HasFileSites ? "join the table's files into one" : "leave out --site-column";
+        if (world.ListsDevicesOfTable)
+        {
+            var owners = TableOwners.ListOwners(world, topology, streams, streams.Stream("partition"));
+            var homes = TableOwners.ListPlacesOfOwners(table);
+            var devices = topology.Devices.Take(topology.PhysicalDeviceCount);
+            if (devices.FirstOrDefault(device => homes[owners[device.Id]] != places[device.Cell]) is { } stray)
+            {
+                return Invariant($"{world.DeviceFile}:{stray.Listed!.Line}: the table has ")
+                    + $"'{table.DeviceNames[owners[stray.Id]]}' at '{table.Sites[homes[owners[stray.Id]]].Name}', "
+                    + $"but its nearest site is '{table.Sites[places[stray.Cell]].Name}'; correct its position or the "
+                    + $"sites' names, or {otherWayOut}";
+            }
+        }
+
+        return topology.Cells.FirstOrDefault(cell => topology.DevicesOf(cell.Id).IsEmpty) is { } empty
+            ? $"no listed device is nearest to '{table.Sites[places[empty.Id]].Name}', so the table's rows of that "
+                + $"site have no device; list one there, remove those rows, or {otherWayOut}"
+            : null;
     }
 
     /// <summary>Describes the devices beyond a distance from their base station; null if there are none.</summary>

@@ -18,8 +18,9 @@ internal static class SharedNames
     /// <param name="network">The value of <c>backbone.file</c>.</param>
     public static WorldOptions Join(WorldOptions world, ScenarioValue network)
     {
-        var followsTable = world.HasSitesOfTable || world.TableDevices is not null;
-        var places = followsTable ? TableOwners.ListPlaces(world.Learning.Table!) : [];
+        // A list or several tasks may put two of a table's devices at one site, so that they cannot stand for sites.
+        var followsTable = world.HasSitesOfTable || world is { DeviceList: null, HasOneTaskPerSite: true };
+        var places = followsTable && world.Learning.Table is { } table ? TableOwners.ListPlaces(table) : [];
         if (places.Length == world.MecNodes)
         {
             world = world with { Sites = world.Sites with { TableNames = places } };
@@ -51,10 +52,11 @@ internal static class SharedNames
     {
         // Listed devices have positions, so they cannot follow arbitrary paths.
         var needsOwnPaths = world.DeviceList is not null || world.MovementOwners != TraceOwners.None;
+        var needsOwnRows = scenario.Trains && world.HasSitesOfTable;
         (string Key, NameMatch? Match, bool IsNeeded)[] pairs =
         [
             (GetNetworkKey(world), MatchPlaces(scenario, world), false),
-            (PositionFiles.DeviceKey, MatchListedDevices(world), false),
+            (PositionFiles.DeviceKey, MatchListedDevices(world), needsOwnRows),
             (PositionFiles.MovementKey, MatchMovement(scenario, world), needsOwnPaths),
             (Flag.Traces.Key, MatchTraces(scenario, world), world.TraceOwners != TraceOwners.None),
         ];
