@@ -3,7 +3,6 @@ using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Resolving;
 using TwoLayerChainSim.Scenarios.Settings;
-using TwoLayerChainSim.Studies.Grids;
 
 namespace TwoLayerChainSim.Commands;
 

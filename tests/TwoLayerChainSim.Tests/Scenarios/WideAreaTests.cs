@@ -77,14 +77,14 @@ public class WideAreaTests
         double FindLeastSpan(string[] left)
         {
             var key = string.Join(' ', left);
-            if (!known.ContainsKey(key))
+            if (!known.TryGetValue(key, out var span))
             {
                 // The groups have no order, so the first site may go to the first group.
-                known[key] = Choose(left[1..], groups[0].Length - 1)
+                known[key] = span = Choose(left[1..], groups[0].Length - 1)
                     .Min(choice => Math.Max(MeasureSpan([left[0], .. choice.Group]), FindLeastSpan(choice.Others)));
             }
 
-            return known[key];
+            return span;
         }
 
         Assert.Equal(FindLeastSpan(sites), groups.Max(MeasureSpan));

@@ -11,6 +11,7 @@ public class BudgetTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 {
     private const string Once = "--set learning.mode=timing-only --replications 1 --episodes 1";
     private const string Timed = $"{Once} {OptionSets.LargeModel}";
+    private const string Churn = "--set movement.churn=0.08";
     private const string Unequal = "--set learning.partition=quantity-skew";
     private const string Priced = $"run {Timed} --incentive stackelberg {Unequal} --designs flchain";
 
@@ -249,7 +250,7 @@ public class BudgetTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void Devices_are_hired_at_every_site_and_check_only_hired_updates(
         string budget, int least, int most, double pay)
     {
-        var workers = Ask($"run {Timed} --incentive stackelberg --devices 1200 --budget {budget}")
+        var workers = Ask($"run {Timed} --incentive stackelberg --devices 1200 --budget {budget} {Churn}")
             .ReadRows("devices.csv").Where(row => row["update"] == "used").ToArray();
 
         Assert.InRange(workers.Length, least, most);
