@@ -179,10 +179,11 @@ public class PlanBruteForceTests(ITestOutputHelper output)
             .With(new("radio.rate-model", "shannon")).With(new("radio.downlink-bandwidth", "5 MHz"));
         ScenarioOverride[] outage = [new("faults", "[{kind: mec-down, count: 1}]")];
         var pairs = (
-            from sites in Enumerable.Range(4, 9)
+            from sites in Enumerable.Range(4, 11)
             from row in PlanStudy.ListCandidates(Resolve(question.With(Flag.Sites, $"{sites}")))
-            select (Sites: sites, row.Settings.World.Shards, Time(row.Changed(outage), 160).Quantile)).ToArray();
-        var deadline = Math.Round(1.15 * pairs.Min(pair => pair.Quantile), 2);
+            let time = Time(row.Changed(outage), 160)
+            select (Sites: sites, row.Settings.World.Shards, time.Quantile, time.Longest)).ToArray();
+        var deadline = Math.Round(1.15 * pairs.Where(pair => pair.Sites <= 12).Min(pair => pair.Quantile), 2);
 
         var advice = Search(question.With(new("plan.deadline", $"{deadline} s")).With(new("plan.outages", "1"))).Advice;
 
@@ -190,7 +191,9 @@ public class PlanBruteForceTests(ITestOutputHelper output)
         output.WriteLine(line);
         var inTime = pairs.Where(pair => pair.Quantile <= deadline).ToArray();
         Assert.True(inTime.Any(pair => (pair.Sites, pair.Shards) == (advice!.Sites, advice.Shards)), line);
-        Assert.False(inTime.Any(pair => pair.Sites < advice!.Sites && pair.Quantile <= 0.9 * deadline), line);
+
+        // A few outages are far slower than the rest, so a pair with late runs is a close call whatever its percentile.
+        Assert.False(inTime.Any(pair => pair.Sites < advice!.Sites && pair.Longest <= deadline), line);
     }
 
     private static string Describe(Question question) =>
@@ -229,7 +232,8 @@ public class PlanBruteForceTests(ITestOutputHelper output)
     }
 
     /// <summary>Times a row by size of model, without the planner's replications or its window.</summary>
-    private static (string Layout, double[] Means, double Quantile) Time(ResolvedScenario row, int singleRuns = 100)
+    private static (string Layout, double[] Means, double Quantile, double Longest) Time(
+        ResolvedScenario row, int singleRuns = 100)
     {
         var load = row.Settings.World.Load;
         var (episodes, warmUp, replications) = load.Tasks > 1 ? (Episodes, WarmUp, 5) : (1, 0, singleRuns);
@@ -245,6 +249,6 @@ public class PlanBruteForceTests(ITestOutputHelper output)
             .GroupBy(one => load.FindParameters(one.Task), one => one.Delay.Total.TotalSeconds)
             .OrderBy(size => size.Key).Select(size => size.Order().ToArray()).ToArray();
         var quantile = sizes.Max(delays => delays[(delays.Length * 95 / 100) - 1]);
-        return (Identify(row), [.. sizes.Select(delays => delays.Average())], quantile);
+        return (Identify(row), [.. sizes.Select(delays => delays.Average())], quantile, sizes.Max(size => size[^1]));
     }
 }

@@ -12,6 +12,8 @@ public class CapacityTests(TinyStudy scratch, ITestOutputHelper output) : IClass
     private const string Lte = "plan --sites 4 --model-size 2MB --environment public-lte";
     private const string Budget = "--model-size 5MB --incentive stackelberg --budget 0.1";
     private const string Eight = "plan --sites 8 --devices 8";
+    private const string Cells = $"{StatedOptions.NarrowRadio} {StatedOptions.SpreadCells} {StatedOptions.Averaged} "
+        + "--set radio.fading=ergodic";
 
     [Fact]
     [Trait("Category", "LongSearch")]
@@ -145,7 +147,8 @@ public class CapacityTests(TinyStudy scratch, ITestOutputHelper output) : IClass
     [Trait("Category", "LongSearch")]
     public void Both_doublings_are_confirmed_and_their_estimates_stay()
     {
-        var (_, answer, folder) = Run("plan --sites 4 --model-size 2MB --deadline 8s --verbose");
+        var (_, answer, folder) =
+            Run($"plan --sites 4 --model-size 2MB --deadline 8s {Cells} --set movement.churn=0.08 --verbose");
 
         var levers = ResultFolderCheck.Rows(Path.Combine(folder, "changes.csv"))
             .ToLookup(row => row["status"], row => row["lever"]);
@@ -190,7 +193,7 @@ public class CapacityTests(TinyStudy scratch, ITestOutputHelper output) : IClass
     [Trait("Category", "LongSearch")]
     public void The_throughput_of_concurrent_tasks_is_that_of_a_long_run()
     {
-        const string Question = "plan --sites 4 --devices 48 --tasks 12 --backhaul 60Mbit/s --quick";
+        const string Question = $"plan --sites 4 --devices 48 --tasks 12 --backhaul 60Mbit/s {Cells} --quick";
         double Measure(string options) => CsvNumbers.TryParse(ResultFolderCheck.Rows(
             Path.Combine(Run(Question + options).Folder, "shards.csv"))[0]["episodes_per_hour"])!.Value;
 

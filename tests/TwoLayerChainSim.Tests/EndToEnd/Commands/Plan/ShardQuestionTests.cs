@@ -95,7 +95,7 @@ public class ShardQuestionTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Theory]
     [InlineData("--devices 12", "use")]
     [InlineData("--devices 12 --deadline 1s --model-size 1MB", "")]
-    [InlineData("--deadline 2.8s --model-size 1MB", "use")]
+    [InlineData($"--deadline 2.8s --model-size 1MB {Averaged}", "use")]
     [Trait("Category", "LongSearch")]
     public void Every_listed_number_has_a_row_also_in_a_rerun(string options, string adviceOnOne)
     {
