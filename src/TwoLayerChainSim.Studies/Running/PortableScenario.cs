@@ -38,7 +38,11 @@ internal static class PortableScenario
             ? [AttackSuite.LabelKey, AttackSuite.UpdateKey]
             : [];
         var sizeKey = point.Settings.World.NeedsTotal ? Shorthands.Devices : Flag.Devices.Key;
-        string[] kept = [.. AlwaysWritten, sizeKey, .. attackKeys, .. TargetedClasses.ListDecidingKeys(point)];
+
+        // Without it, the reduction would first state the samples that only training derives.
+        string[] modeKeys = point.Trains ? [] : ["learning.mode"];
+        string[] kept =
+            [.. AlwaysWritten, sizeKey, .. modeKeys, .. attackKeys, .. TargetedClasses.ListDecidingKeys(point)];
         bool IsKept(string key) => kept.Contains(key) || (isNamedByVoters && key == Flag.Voters.Key);
         var reduced = ScenarioReduction.Reduce(wanted, IsKept);
         var head = $"{headline}\n{StoredConfig.VersionPrefix}{ToolVersion.Text}";

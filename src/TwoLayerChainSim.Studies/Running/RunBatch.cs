@@ -254,7 +254,8 @@ internal sealed class RunBatch
                 PartialStop = PartialStop.Find(run, reports, judging),
             },
             Captured = reports.Sum(report => report.Counts.Captured),
-            Remark = DescribeIncentive(planned.Key.Replication, reports) + TraceFile.DescribeStandstill(run.World),
+            Remark = DescribeIncentive(planned.Key.Replication, reports)
+                + TraceFile.DescribeStandstill(run.World, reports),
         };
     }
 

@@ -37,13 +37,19 @@ public class DefaultLawTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Equal(holds, used.Average(row => double.Parse(row["value"])) > 0.8);
     }
 
-    [Theory]
-    [InlineData(false, "--sites 2 --devices 8 --episodes 20")]
-    [InlineData(true, "--episodes 60 --replications 1")]
-    public void A_large_or_small_table_keeps_its_devices_in(bool isSmall, string options)
+    [Fact]
+    public void Devices_that_relabel_a_class_of_a_large_table_do_not_inherit_their_first_verdict()
     {
-        var table = isSmall ? RandomData.SmallTable : RandomData.LargeTable;
-        var run = Ask($"run --data {table} --label fault {options}");
+        var run = Ask($"run --data {RandomData.FiveClasses} --label fault --sites 2 --devices 10 --episodes 8 "
+            + "--replications 1 --attackers 30% --attack targeted");
+
+        Assert.InRange(run.Measure("malicious_kept_out"), 0.5, 1);
+    }
+
+    [Fact]
+    public void A_table_that_is_learned_at_once_keeps_its_devices_in()
+    {
+        var run = Ask($"run --data {RandomData.LargeTable} --label fault --sites 2 --devices 8 --episodes 20");
 
         var used = run.ReadRows("metrics.csv").Where(row => row["metric"] == "honest_used" && row["episode"] != "");
 

@@ -41,12 +41,12 @@ internal static class RandomData
         return $"{fault},{fault + (3 * random.NextDouble()):0.000},{fault + (2 * random.NextDouble()):0.000}";
     });
 
-    /// <summary>A table of eight columns, of which each of 40 devices gets six rows.</summary>
-    public static string SmallTable { get; } = Write("small.csv", "fault,a,b,c,d,e,f,g,h", rows: 300, drawRow: random =>
+    /// <summary>A large table of five classes, each of which raises another column.</summary>
+    public static string FiveClasses { get; } = Write("five.csv", "fault,a,b,c,d,e", rows: 12000, drawRow: random =>
     {
-        var fault = RandomQuestion.Pick(random, 0, 1);
-        return string.Join(',', Enumerable.Range(0, 8).Select(_ => $"{fault + (3 * random.NextDouble()):0.000}")
-            .Prepend($"{fault}"));
+        var fault = RandomQuestion.Pick(random, 0, 1, 2, 3, 4);
+        var values = Enumerable.Range(0, 5).Select(column => (column == fault ? 1 : 0) + (2 * random.NextDouble()));
+        return $"{fault},{string.Join(',', values.Select(value => $"{value:0.000}"))}";
     });
 
     private static string CreateFolder()

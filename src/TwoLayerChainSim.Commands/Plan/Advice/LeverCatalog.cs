@@ -46,6 +46,10 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
     /// <summary>The lever of fewer validators. By default it has no steps.</summary>
     public PlanLever FewerValidators { get; init; } = new(ValidatorLever.Name, Steps: []);
 
+    /// <summary>False if a file places the devices. Another total would also spread them evenly.</summary>
+    private bool HasEqualSites =>
+        _world.DeviceFile is null && (_world.TableDevices is not { } counts || counts.Max() - counts.Min() <= 1);
+
     private double Parameters => ScenarioWork.Parameters(_world.Learning);
 
     /// <summary>Lists the remedies in the order in which they are recommended.</summary>
@@ -92,7 +96,7 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
         most: _world.CellsOfAllTasks * CrowdedSites.LimitDevices(scenario, 4 * _world.DevicesPerMec),
         above: _world.DeviceCount);
 
-    /// <summary>Creates a lever of the total of devices. It has no steps for a list of devices.</summary>
+    /// <summary>Creates a lever of the total of devices. It has no steps if a file places the devices.</summary>
     /// <remarks>
     /// Equal sites serve the most devices for their delay, so they are always steps. With few devices each, they lie
     /// far apart, and round totals fill the gaps.
@@ -102,7 +106,7 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
         var cells = _world.CellsOfAllTasks;
         var equal = ListWholeNumbers(start: most, end: 0).Select(perCell => perCell * cells);
         var between = ListWholeNumbers(start: (double)RoundDigits[0] * cells, end: cells);
-        var totals = equal.Union(between).Where(total => total > above && total <= most && _world.DeviceFile is null);
+        var totals = equal.Union(between).Where(total => total > above && total <= most && HasEqualSites);
         return new PlanLever(DevicesName, [.. totals.OrderDescending().Select(CreateDeviceStep)]);
     }
 

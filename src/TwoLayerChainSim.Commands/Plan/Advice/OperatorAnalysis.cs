@@ -137,7 +137,7 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
 
     private DeadlineResult AnalyseDeadline(DeadlineResult result, PlanCandidate[] ran)
     {
-        var chosen = result.State.Best ?? ChooseAmongFastest(ran);
+        var chosen = result.State.Best ?? ChooseClosest(ran);
         result = result with { Analysed = result.State.Best ?? RunWithAllSitesUp(chosen) };
         onEarlyResult?.Invoke(result);
 
@@ -219,6 +219,27 @@ internal sealed class OperatorAnalysis(PlanStudy study, VariationRuns runs, Acti
         var choice = advice == before.Rows.IndexOf(before.Recommended!) ? best : survey.Safe[advice];
         var seconds = survey.EstimateDelay(best).Mean * survey.ComputeRatio(after.Rows[index], best);
         return new AssumptionEffect(network, seconds!.Value, choice);
+    }
+
+    /// <summary>Returns the candidate whose remedies are sought after a missed deadline.</summary>
+    /// <remarks>A few runs can miss the outage of a leader, which is rarest with the most sites.</remarks>
+    private PlanCandidate ChooseClosest(PlanCandidate[] candidates)
+    {
+        var fastest = ChooseAmongFastest(candidates);
+        var sites = candidates.Max(candidate => candidate.Sites);
+        if (!fastest.HasRandomOutage || fastest.Sites == sites)
+        {
+            return fastest;
+        }
+
+        var largest = ChooseAmongFastest([.. candidates.Where(candidate => candidate.Sites == sites)]);
+        return MeasureWithManyOutages(largest) * EquallyFastRatio < MeasureWithManyOutages(fastest) ? largest : fastest;
+
+        double MeasureWithManyOutages(PlanCandidate candidate)
+        {
+            var samples = runs.Collect(candidate, PlanVariation.Unchanged, OutageRounds.MinRuns);
+            return samples.Length < OutageRounds.MinRuns ? double.NaN : Deadline.Measure(samples);
+        }
     }
 
     /// <summary>Returns the cheapest candidate that is about as fast as the fastest one.</summary>

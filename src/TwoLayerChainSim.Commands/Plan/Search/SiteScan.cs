@@ -103,12 +103,13 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
     /// <summary>Gives the remaining runs to the close calls, the likeliest first; null unless one passes.</summary>
     private PlanCandidate? ContinueCloseCalls()
     {
+        // A pair that has had only its first look comes last, because its few runs make any forecast look good.
         PlanCandidate[] promising =
         [
             .. from row in _rows.Values
-               where row is { Reason: PlanReason.TooClose, IsOutranked: false }
-               where row.Trial!.Bets.All(bet => bet.LooksMet)
-               orderby row.Trial!.RunsToGo(isHopeful: false), row.Sites, row.Shards
+               where row.Verdict == PlanVerdict.Open || row is { Reason: PlanReason.TooClose, IsOutranked: false }
+               where !study.IsQuick && row.Trial is { Runs: > 0 } trial && trial.Bets.All(bet => bet.LooksMet)
+               orderby row.Trial!.Runs <= FirstRuns, row.Trial.RunsToGo(isHopeful: false), MeasureShare(row)
                select row,
         ];
         foreach (var row in promising.TakeWhile(_ => HasRuns))
@@ -120,7 +121,9 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
                 return Store(tested);
             }
 
-            Store(tested.Verdict == PlanVerdict.Open ? Refuse(tested, PlanReason.TooClose) : tested);
+            // A long test that is in time on average makes the answer a close call instead of a miss.
+            var staysAsItIs = tested.Verdict != PlanVerdict.Open || tested.IsCloseCall;
+            Store(staysAsItIs ? tested : Refuse(tested, PlanReason.TooClose));
         }
 
         return null;

@@ -73,10 +73,11 @@ internal sealed class ReferenceCheck(double threshold, double normBound)
         return product >= minimum ? RejectionGround.None : RejectionGround.AgainstReference;
     }
 
-    /// <summary>Returns the factor by which an update's number of samples widens its norm bound.</summary>
-    /// <remarks>More samples give more gradient steps. Fewer give a noisier update, which also weighs less.</remarks>
+    /// <summary>
+    /// Returns the factor by which an update's norm bound grows with its samples, which give it more gradient steps.
+    /// </summary>
     internal static double GetAllowance(double samples, double referenceSamples) =>
-        Math.Max(samples / referenceSamples, Math.Sqrt(referenceSamples / Math.Max(1, samples)));
+        Math.Max(1, samples / referenceSamples);
 
     /// <summary>Returns, for each update, whether it copies one that arrived earlier.</summary>
     /// <param name="updates">The updates in the order of their arrival.</param>
@@ -111,7 +112,7 @@ internal sealed class ReferenceCheck(double threshold, double normBound)
     private static double GetCopyCosine(ModelUpdate original, ModelUpdate reference)
     {
         var honestDifference =
-            (1 - ComputeCosine(original, reference)) / Math.Max(1, original.Weight / reference.Weight);
+            (1 - ComputeCosine(original, reference)) / GetAllowance(original.Weight, reference.Weight);
         return double.IsFinite(honestDifference)
             ? Math.Max(CopyCosine, 1 - RoundingError - (CopyShare * honestDifference))
             : CopyCosine;

@@ -19,7 +19,8 @@ internal sealed class ReferenceMemory(double weight, DeviceIds ids, int firstEpi
     private const int EarlyEpisodes = 5;
 
     /// <summary>The share of the first update's length below which the model fits the device's data.</summary>
-    private const double ConvergedLength = 0.5;
+    /// <remarks>A device that relabels one of ten classes keeps about a quarter, and must not inherit.</remarks>
+    private const double ConvergedLength = 0.2;
 
     private const double LearningRate = 0.5;
 

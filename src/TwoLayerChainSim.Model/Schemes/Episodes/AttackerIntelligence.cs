@@ -81,13 +81,12 @@ internal sealed class AttackerIntelligence(
         };
     }
 
-    /// <summary>Returns the factor by which few or overstated samples widen the check's norm bound.</summary>
+    /// <summary>Returns the factor by which an overstated number of samples widens the check's norm bound.</summary>
     private double ComputeWidening(double claimedSamples)
     {
-        var referenceSamples = Math.Max(1, world.Options.Learning.ValidationSamples);
-        var trueSamples = claimedSamples / world.Options.Attacks.OverstatedSamples;
-        return ReferenceCheck.GetAllowance(claimedSamples, referenceSamples)
-            / Math.Max(1, trueSamples / referenceSamples);
+        double GetAllowance(double samples) =>
+            ReferenceCheck.GetAllowance(samples, Math.Max(1, world.Options.Learning.ValidationSamples));
+        return GetAllowance(claimedSamples) / GetAllowance(claimedSamples / world.Options.Attacks.OverstatedSamples);
     }
 
     /// <summary>Returns one attacker's update. The program is called once for all who share their knowledge.</summary>

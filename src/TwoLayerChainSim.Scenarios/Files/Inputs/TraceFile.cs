@@ -91,7 +91,7 @@ internal static class TraceFile
     }
 
     /// <summary>Returns a run's remark if its trace starts too late or ends too early; otherwise empty.</summary>
-    public static string DescribeStandstill(SimulatedWorld world)
+    public static string DescribeStandstill(SimulatedWorld world, IEnumerable<EpisodeReport> episodes)
     {
         if (world.Options is not { Movement.Model: MovementModel.Trace, Trace: not null })
         {
@@ -100,7 +100,9 @@ internal static class TraceFile
 
         var trace = OwnTraces.ArrangePaths(world.Options, world.Topology, world.Streams)!;
         var (devices, offset) = (world.Topology.PhysicalDeviceCount, world.Options.Movement.TraceOffset.TotalSeconds);
-        var end = world.Simulator.Now.TotalSeconds;
+
+        // The clock goes on after the last episode, until the last timer of a slow device has run out.
+        var end = episodes.Select(episode => episode.EndedAt).DefaultIfEmpty(world.Simulator.Now).Max().TotalSeconds;
         var unrecorded = 1 - trace.MeasureRecordedShare(devices, offset, end);
         return trace.FirstMovementSeconds(devices, offset) switch
         {

@@ -111,6 +111,20 @@ public class AdviceLawTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Distinct(rows.Select(row => (row["network.mec-nodes"], row["gmuc.shards"])));
     }
 
+    /// <summary>Two runs of few sites can both spare the leader, and then look the fastest.</summary>
+    [Fact]
+    [Trait("Category", "LongSearch")]
+    public void The_closest_setup_with_an_outage_does_not_rest_on_two_runs()
+    {
+        var plan = Ask("plan --devices 50 --deadline 0.52s --outages 1 --set plan.runs=300");
+
+        Assert.InRange(Read(File.ReadAllText(plan.GetPath("closest.yaml")), @"mec-nodes: (\d+)")!.Value, 25, 50);
+    }
+
+    [Fact]
+    public void An_advice_without_training_states_no_samples() => Assert.DoesNotContain(
+        "train-samples", File.ReadAllText(Ask("plan --sites 4 --devices 60 --quick").GetPath("recommended.yaml")));
+
     [Fact]
     public void The_fullest_site_gives_the_devices_per_site() => Assert.Matches(
         @"Shards 95 % within .*\b4 3 1 [\d.]+ s <- use", Ask("plan --devices 10 --deadline 1h --quick").Text);

@@ -35,11 +35,11 @@ public class ReferenceMemoryTests
 
     /// <summary>The second update is at a right angle to the first, so only the first verdict can decide.</summary>
     [Theory]
-    [InlineData(2, 0.4f, 1, true)]
-    [InlineData(5, 0.4f, 1, true)]
-    [InlineData(6, 0.4f, 1, false)]
-    [InlineData(2, 0.6f, 1, false)]
-    [InlineData(2, 0.4f, -1, false)]
+    [InlineData(2, 0.15f, 1, true)]
+    [InlineData(5, 0.15f, 1, true)]
+    [InlineData(6, 0.15f, 1, false)]
+    [InlineData(2, 0.25f, 1, false)]
+    [InlineData(2, 0.15f, -1, false)]
     public void An_early_update_that_has_shrunk_inherits_the_first_verdict(
         int episode, float length, int sign, bool passes)
     {

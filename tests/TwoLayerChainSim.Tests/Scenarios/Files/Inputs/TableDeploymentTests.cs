@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Commands.Plan.Advice;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Scenarios;
 using TwoLayerChainSim.Scenarios.Files.Inputs;
@@ -46,6 +47,16 @@ public sealed class TableDeploymentTests
     [InlineData(8, "plan.devices=8", "network.devices-per-mec=2")]
     public void A_total_overrules_the_table(int devices, params string[] size) =>
         Assert.Equal(devices, Read([.. Table, .. size]).Settings.World.DeviceCount);
+
+    /// <summary>Another total is spread evenly, which alone would relieve the fullest town.</summary>
+    [Fact]
+    public void A_plan_tries_other_totals_only_for_equal_sites()
+    {
+        static PlanLever Create(params string[] keys) => new LeverCatalog(Read(keys)).CreateMoreDevices();
+
+        Assert.Empty(Create(Table).Steps);
+        Assert.NotEmpty(Create([.. Table, "total-devices=8"]).Steps);
+    }
 
     [Fact]
     public void A_total_with_the_share_of_the_table_is_another_run() =>
