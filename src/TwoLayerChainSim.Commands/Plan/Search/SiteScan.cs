@@ -109,7 +109,7 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
             .. from row in _rows.Values
                where row.Verdict == PlanVerdict.Open || row is { Reason: PlanReason.TooClose, IsOutranked: false }
                where !study.IsQuick && row.Trial is { Runs: > 0 } trial && trial.Bets.All(bet => bet.LooksMet)
-               orderby row.Trial!.Runs <= FirstRuns, row.Trial.RunsToGo(isHopeful: false), MeasureShare(row)
+               orderby row.Trial!.Runs <= FirstRuns, row.Trial!.RunsToGo(isHopeful: false), MeasureShare(row)
                select row,
         ];
         foreach (var row in promising.TakeWhile(_ => HasRuns))
