@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Learning.Aggregation;
 using TwoLayerChainSim.Scenarios.Files.Training;
 using TwoLayerChainSim.Scenarios.Settings;
 
@@ -125,8 +126,10 @@ internal static class LimitAttacks
         var colluding = settings.AveragesAtSites ? BadSite with { Words = "reversed mean" } : BadSite;
         LimitAttack[] lying = settings.AveragesAtSites ? [LyingSite] : [];
 
-        // The first attack that breaks a design is the one that is named, and a lying site does the more harm.
-        LimitAttack[] all = [.. lying, colluding, .. CanLeaderOmit(settings) ? new[] { OmittingLeader } : []];
+        // The first attack that breaks a design is the one that is named, and a lying site harms a mean the most.
+        var takesMean = settings.World.Aggregation.Rule == AggregationCatalog.Mean;
+        LimitAttack[] own = takesMean ? [.. lying, colluding] : [colluding, .. lying];
+        LimitAttack[] all = [.. own, .. CanLeaderOmit(settings) ? new[] { OmittingLeader } : []];
         return [.. all.SelectMany(attack => new[] { attack, Spread(attack) })];
     }
 

@@ -69,6 +69,17 @@ public class PlanBruteForceTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void The_scan_knows_every_step_although_the_sites_do_not_divide_the_devices()
+    {
+        var study = new PlanStudy(Resolve(new Question().With(Flag.Devices, "40").With(new("plan.deadline", "3 s"))));
+
+        SitePair[] steps = [.. study.Candidates().Select(SitePair.Of)];
+
+        Assert.Contains(steps, step => 40 % step.Sites != 0);
+        Assert.Empty(steps.Except(SiteAxis.ListAllPairs(study.Scenario, steps)));
+    }
+
+    [Fact]
     public void No_pair_of_fewer_sites_suffices_for_a_small_deployment() => No_pair_of_fewer_sites_suffices(seed: 1);
 
     /// <summary>The deadline is a little above the delay of a pair that is faster than all cheaper ones.</summary>

@@ -159,8 +159,8 @@ public class LimitAttackTests
     }
 
     [Theory]
-    [InlineData("true", "lie collude")]
-    [InlineData("false", "lie collude omit")]
+    [InlineData("true", "collude lie")]
+    [InlineData("false", "collude lie omit")]
     public void A_leader_omits_updates_only_where_the_protocol_lets_it(string hasBroadcast, string expected)
     {
         var question = Plan([$"consensus.early-broadcast={hasBroadcast}"]).Questions

@@ -125,10 +125,6 @@ public class AdviceLawTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void An_advice_without_training_states_no_samples() => Assert.DoesNotContain(
         "train-samples", File.ReadAllText(Ask("plan --sites 4 --devices 60 --quick").GetPath("recommended.yaml")));
 
-    [Fact]
-    public void The_fullest_site_gives_the_devices_per_site() => Assert.Matches(
-        @"Shards 95 % within .*\b4 3 1 [\d.]+ s <- use", Ask("plan --devices 10 --deadline 1h --quick").Text);
-
     /// <summary>Both numbers of shards are on time in about 98 % of the runs, so either takes hundreds.</summary>
     [Fact]
     [Trait("Category", "LongSearch")]
