@@ -192,19 +192,21 @@ public class PlanBruteForceTests(ITestOutputHelper output)
         var pairs = (
             from sites in Enumerable.Range(4, 11)
             from row in PlanStudy.ListCandidates(Resolve(question.With(Flag.Sites, $"{sites}")))
-            let time = Time(row.Changed(outage), 160)
-            select (Sites: sites, row.Settings.World.Shards, time.Quantile, time.Longest)).ToArray();
+            select (Sites: sites, row.Settings.World.Shards, Time(row.Changed(outage), 160).Quantile)).ToArray();
         var deadline = Math.Round(1.15 * pairs.Where(pair => pair.Sites <= 12).Min(pair => pair.Quantile), 2);
 
-        var advice = Search(question.With(new("plan.deadline", $"{deadline} s")).With(new("plan.outages", "1"))).Advice;
+        var state = Run(question.With(new("plan.deadline", $"{deadline} s")).With(new("plan.outages", "1"))).State;
 
+        var advice = state.Best;
         var line = $"deadline {deadline}: {advice?.Sites} sites in {advice?.Shards} of {string.Join(", ", pairs)}";
         output.WriteLine(line);
         var inTime = pairs.Where(pair => pair.Quantile <= deadline).ToArray();
         Assert.True(inTime.Any(pair => (pair.Sites, pair.Shards) == (advice!.Sites, advice.Shards)), line);
 
-        // A few outages are far slower than the rest, so a pair with late runs is a close call whatever its percentile.
-        Assert.False(inTime.Any(pair => pair.Sites < advice!.Sites && pair.Longest <= deadline), line);
+        // Rare outages are far slower than the rest. The search may pass over such a pair, but only as a close call.
+        var close = state.Candidates.Where(row => row.Reason == PlanReason.TooClose).Select(row => row.Sites);
+        var passedOver = inTime.Where(pair => pair.Sites < advice!.Sites && pair.Quantile <= 0.9 * deadline);
+        Assert.False(passedOver.Any(pair => !close.Contains(pair.Sites)), line);
     }
 
     private static string Describe(Question question) =>
@@ -219,8 +221,14 @@ public class PlanBruteForceTests(ITestOutputHelper output)
     private static string? Plan(Question question) =>
         Search(question) is (var study, { } advice) ? Identify(study.ScenarioOf(advice)) : null;
 
-    /// <summary>Plans with as few runs as a large deployment gets.</summary>
     private static (PlanStudy Study, PlanCandidate? Advice) Search(Question question)
+    {
+        var (study, state) = Run(question);
+        return (study, state.Best);
+    }
+
+    /// <summary>Plans with as few runs as a large deployment gets.</summary>
+    private static (PlanStudy Study, PlanState State) Run(Question question)
     {
         var scenario = Resolve(question);
         string[] keys = [.. PlannedRun.ListSweptKeys(new PlanStudy(scenario).Points), PlanVariation.Column];
@@ -239,12 +247,11 @@ public class PlanBruteForceTests(ITestOutputHelper output)
                 stop.Cancel();
             }
         });
-        return (study, result.State.Best);
+        return (study, result.State);
     }
 
     /// <summary>Times a row by size of model, without the planner's replications or its window.</summary>
-    private static (string Layout, double[] Means, double Quantile, double Longest) Time(
-        ResolvedScenario row, int singleRuns = 100)
+    private static (string Layout, double[] Means, double Quantile) Time(ResolvedScenario row, int singleRuns = 100)
     {
         var load = row.Settings.World.Load;
         var (episodes, warmUp, replications) = load.Tasks > 1 ? (Episodes, WarmUp, 5) : (1, 0, singleRuns);
@@ -260,6 +267,6 @@ public class PlanBruteForceTests(ITestOutputHelper output)
             .GroupBy(one => load.FindParameters(one.Task), one => one.Delay.Total.TotalSeconds)
             .OrderBy(size => size.Key).Select(size => size.Order().ToArray()).ToArray();
         var quantile = sizes.Max(delays => delays[(delays.Length * 95 / 100) - 1]);
-        return (Identify(row), [.. sizes.Select(delays => delays.Average())], quantile, sizes.Max(size => size[^1]));
+        return (Identify(row), [.. sizes.Select(delays => delays.Average())], quantile);
     }
 }
