@@ -40,7 +40,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("How do I get curves", "Two-layer FLchain BlockFL .* Accuracy 40 % .* non-IID")]
     [InlineData("Is federated learning worth it", "Balanced accuracy .* Sites alone .* Pooled data")]
     [InlineData("What does each device", "compute faster earn more.* A budget of 1 hires .* unlimited budget hires")]
-    [InlineData("When do reputations", @"Shut out .* Attackers \d+ % \d+ of .* with reputation threshold 0 instead")]
+    [InlineData("When do reputations", @"Shut out .* Attackers \d+ % \d+ of .* Share of attackers Share of honest")]
     [InlineData("How do I keep free riders", "^In two-layer, poisoning .* Poisoner Free rider")]
     [InlineData("How long is an episode with ResNet", @"44\.7 MB model")]
     [InlineData("How does the delay depend", "130 km/h")]
