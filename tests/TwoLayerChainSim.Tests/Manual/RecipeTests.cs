@@ -40,7 +40,7 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     [InlineData("How do I get curves", "Two-layer FLchain BlockFL .* Accuracy 40 % .* non-IID")]
     [InlineData("Is federated learning worth it", "Balanced accuracy .* Sites alone .* Pooled data")]
     [InlineData("What does each device", "compute faster earn more.* A budget of 1 hires .* unlimited budget hires")]
-    [InlineData("When do reputations", @"Shut out .* Attackers \d+ % \d+ of .* Share of attackers Share of honest")]
+    [InlineData("When do reputations", "shut out .* with reputation threshold 0 instead")]
     [InlineData("How do I keep free riders", "^In two-layer, poisoning .* Poisoner Free rider")]
     [InlineData("How long is an episode with ResNet", @"44\.7 MB model")]
     [InlineData("How does the delay depend", "130 km/h")]
@@ -146,8 +146,10 @@ public class RecipeTests(TinyStudy study) : IClassFixture<TinyStudy>
     /// <summary>Stated sizes would turn the answer for one deployment into that for a list.</summary>
     private static string[] KeptSizes => ["compare.delay-devices="];
 
-    /// <summary>A question with a load or a table is short already, and other sizes would change it.</summary>
-    private string[] Shrink(string[] command) => command.Intersect(["--transactions", "--label"]).Any() ? command :
+    /// <summary>A question with a load, a table or these thresholds is short; other sizes would change it.</summary>
+    private static string[] KeptWhole => ["--transactions", "--label", "two-layer.selection-threshold=0.5,0"];
+
+    private string[] Shrink(string[] command) => command.Intersect(KeptWhole).Any() ? command :
     [
         .. command.Zip(command.Prepend(""), (word, option) => word == "mnist" ? study.MakeImages()
             : option == "--devices" && word.Contains(',') ? "8,16"

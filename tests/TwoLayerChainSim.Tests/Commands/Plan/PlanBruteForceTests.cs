@@ -195,18 +195,13 @@ public class PlanBruteForceTests(ITestOutputHelper output)
             select (Sites: sites, row.Settings.World.Shards, Time(row.Changed(outage), 160).Quantile)).ToArray();
         var deadline = Math.Round(1.15 * pairs.Where(pair => pair.Sites <= 12).Min(pair => pair.Quantile), 2);
 
-        var state = Run(question.With(new("plan.deadline", $"{deadline} s")).With(new("plan.outages", "1"))).State;
+        var advice = Search(question.With(new("plan.deadline", $"{deadline} s")).With(new("plan.outages", "1"))).Advice;
 
-        var advice = state.Best;
         var line = $"deadline {deadline}: {advice?.Sites} sites in {advice?.Shards} of {string.Join(", ", pairs)}";
         output.WriteLine(line);
         var inTime = pairs.Where(pair => pair.Quantile <= deadline).ToArray();
         Assert.True(inTime.Any(pair => (pair.Sites, pair.Shards) == (advice!.Sites, advice.Shards)), line);
-
-        // Rare outages are far slower than the rest. The search may pass over such a pair, but only as a close call.
-        var close = state.Candidates.Where(row => row.Reason == PlanReason.TooClose).Select(row => row.Sites);
-        var passedOver = inTime.Where(pair => pair.Sites < advice!.Sites && pair.Quantile <= 0.9 * deadline);
-        Assert.False(passedOver.Any(pair => !close.Contains(pair.Sites)), line);
+        Assert.False(inTime.Any(pair => pair.Sites < advice!.Sites && pair.Quantile <= 0.9 * deadline), line);
     }
 
     private static string Describe(Question question) =>
@@ -221,14 +216,8 @@ public class PlanBruteForceTests(ITestOutputHelper output)
     private static string? Plan(Question question) =>
         Search(question) is (var study, { } advice) ? Identify(study.ScenarioOf(advice)) : null;
 
-    private static (PlanStudy Study, PlanCandidate? Advice) Search(Question question)
-    {
-        var (study, state) = Run(question);
-        return (study, state.Best);
-    }
-
     /// <summary>Plans with as few runs as a large deployment gets.</summary>
-    private static (PlanStudy Study, PlanState State) Run(Question question)
+    private static (PlanStudy Study, PlanCandidate? Advice) Search(Question question)
     {
         var scenario = Resolve(question);
         string[] keys = [.. PlannedRun.ListSweptKeys(new PlanStudy(scenario).Points), PlanVariation.Column];
@@ -247,7 +236,7 @@ public class PlanBruteForceTests(ITestOutputHelper output)
                 stop.Cancel();
             }
         });
-        return (study, result.State);
+        return (study, result.State.Best);
     }
 
     /// <summary>Times a row by size of model, without the planner's replications or its window.</summary>
