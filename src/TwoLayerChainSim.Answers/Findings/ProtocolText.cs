@@ -25,7 +25,7 @@ internal static class ProtocolText
             .CountBy(use => use.Committee.Consensus).Any(key => key.Value > 1)
         where isKeyVaried || layer.DistinctBy(use => use.Protocol.FaultModel).Count() > 1
         let members = layer.Max(use => use.Members)
-        let clauses = layer.GroupBy(use => DescribeBound(use.Protocol, members), use => use.Protocol.Label)
+        let clauses = layer.GroupBy(use => DescribeBound(use, members), use => use.Protocol.Label)
             .Select(same => $"{Phrases.JoinFirst(same)} can survive {same.Key}")
         select $"Of {Phrases.Count([members], layer.Key.Noun)}, {string.Join("; ", clauses)}.";
 
@@ -42,6 +42,8 @@ internal static class ProtocolText
         var length = string.Join(" to ", ends.Select(EstimateText.Seconds).Distinct());
         var electing = faulty.SelectMany(ListUses).FirstOrDefault(use => use.Protocol.Committee!.HoldsElections);
         var spread = electing is null ? "" : $", in {electing.Protocol.Label} up to twice that";
+        var waiting = faulty.SelectMany(ListUses).FirstOrDefault(use => use.Protocol.Committee!.ExtraTimeouts > 0);
+        spread += waiting is null ? "" : $", in {waiting.Protocol.Label} two of them";
         var chain = NameChain(changes.Layers, faulty);
         var timeout = $"A failed leader{chain} costs a timeout of {length}{spread}{DescribeDoubling(faulty)}.";
         if (faulty.FirstOrDefault(WouldGainFromElection) is not { } repeating)
@@ -146,16 +148,18 @@ internal static class ProtocolText
         && point.Scheme.Reads(LeaderKey) && point.Run.Scenario.SiteProtocol is not { DrawsLeaders: true }
         && point.Settings.World.Faults.Faults.Any(fault => fault.On is not (FaultTarget.Leaders or FaultTarget.Links));
 
-    private static string DescribeBound(ConsensusEntry protocol, int members) =>
-        $"{protocol.Committee!.Faults(members)} "
-        + (protocol.FaultModel == FaultModel.Byzantine ? "crashing or lying" : "crashing, but no liar");
+    private static string DescribeBound(ProtocolUse use, int members) =>
+        $"{use.Chain.CountTolerated(use.Protocol.Name, members)} "
+        + (use.Protocol.FaultModel == FaultModel.Byzantine ? "crashing or lying" : "crashing, but no liar");
 
     private static IEnumerable<ProtocolUse> ListUses(ObservedPoint point) =>
         from committee in point.Scheme.Committees
         let noun = committee.Members.Contains(FaultTarget.Devices) ? "voter" : ValidatorText.NameMember(point)
-        let use = new ProtocolUse(committee, point.GetProtocol(committee), point.CountMembers(committee), noun)
+        let use = new ProtocolUse(
+            committee, point.GetProtocol(committee), point.CountMembers(committee), noun, point.Settings.World.Chain)
         where use is { Protocol.Committee: not null, Members: > 0 }
         select use;
 
-    private sealed record ProtocolUse(CommitteeOf Committee, ConsensusEntry Protocol, int Members, string Noun);
+    private sealed record ProtocolUse(
+        CommitteeOf Committee, ConsensusEntry Protocol, int Members, string Noun, ChainOptions Chain);
 }

@@ -71,7 +71,8 @@ internal static class ToleranceText
             Math.Min(members, maliciousNodes + (malfunctioning ? attacks.MalfunctioningMecNodes : 0) + victims);
         var byzantineBound = entry.CountToleratedByzantine(members);
         var areByzantine = maliciousNodes > 0 || faults.Any(fault => fault.Kind.Lies);
-        var bound = areByzantine ? byzantineBound : protocol.Faults(members);
+        var bound = point.Settings.World.Chain.WeighVotes(entry.Name, members)?.Faults
+            ?? (areByzantine ? byzantineBound : protocol.Faults(members));
         var noun = ofNodes ? ValidatorText.NameMember(point) : "voter";
         var subject = $"a vote of {Phrases.Count([members], noun)} ({entry.Name}) tolerates";
 

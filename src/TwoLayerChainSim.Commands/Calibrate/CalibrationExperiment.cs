@@ -64,7 +64,7 @@ internal sealed class CalibrationExperiment(ResolvedScenario scenario, MeasuredF
     {
         var answer = new CalibrationAnswer(file, _constants, _predictions, options.Tolerance);
         var fittedRuns = _trials.PlanRuns(file.Rows.Where(row => row.IsFitted), _constants);
-        CalibratedScenario.Write(results.Folder, _trials.Scenario, _constants, answer.Headline, fittedRuns);
+        CalibratedScenario.Write(results.Folder, _trials.Scenario, _constants, answer.Headline);
         var finalTrial = _trials.GetTrialNumber(_constants);
         return new StudyAnalysis((_, _) => answer.Content(_trials.Scenario, _fitRemarks, finalTrial))
         {

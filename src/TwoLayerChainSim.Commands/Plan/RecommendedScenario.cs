@@ -58,11 +58,6 @@ internal static class RecommendedScenario
         {
             changes = [.. changes, Flag.Episodes.Set(PlanStudy.MaxSettlingEpisodes)];
         }
-        else if (LongOperation.CoversRotations(planned))
-        {
-            // They also lack a warm-up. One more episode precedes the crashes of --crashed.
-            changes = [.. changes, Flag.Episodes.Set(LongOperation.CountTimed(planned.Settings.Episodes) + 1)];
-        }
         else if (study.HasTotalLoad && !planned.IsSet(Flag.Episodes.Key))
         {
             changes = [.. changes, Flag.Episodes.Set(EpisodesUnderLoad)];

@@ -47,6 +47,12 @@ public sealed class VoteSet(int replicas)
         return index < 0 ? 0 : _counts[index];
     }
 
+    internal IEnumerable<int> ListSenders(in Digest value)
+    {
+        var choice = IndexOf(value) + 1;
+        return Enumerable.Range(0, _choices.Length).Where(sender => choice != NotVoted && _choices[sender] == choice);
+    }
+
     /// <summary>Removes all votes.</summary>
     public void Clear()
     {

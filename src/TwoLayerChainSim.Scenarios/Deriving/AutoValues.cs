@@ -49,14 +49,6 @@ internal static class AutoValues
 
             // Some of the usual designs cannot carry a load.
             values.Fill(CompareSettings.DesignsKey, "[two-layer]");
-            return;
-        }
-
-        // The point without a load shows what a load costs, so it needs the leaders of the other points.
-        var axes = values[CompareSettings.AxesKey].Value.Items.Concat(values["sweep.axes"].Value.Items);
-        if (axes.Any(axis => axis.StartsWith($"{Flag.Transactions.Name}=", StringComparison.Ordinal)))
-        {
-            values.Fill(ChainOptions.LeaderKey, "by-protocol");
         }
     }
 }

@@ -143,6 +143,10 @@ internal sealed record RunActivity(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? EpisodesForAllTurns { get; init; }
 
+    /// <summary>How the mean times were taken under lasting faults; null if they are those of all episodes.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Recovery? Recovery { get; init; }
+
     /// <summary>The simulated time at which a run with <see cref="Faults"/> ended.</summary>
     public double? EndSeconds { get; init; }
 

@@ -172,6 +172,7 @@ internal sealed class RunBatch
     {
         var reports = new List<EpisodeReport>();
         var results = new Dictionary<RunKey, ReplicationResult>();
+        var recovered = new Dictionary<RunKey, RecoveredTimes?>();
         var byLength = served.ToLookup(planned => planned.Scenario.Settings.Episodes);
         var workPerEpisode = served.Sum(planned => planned.Work) / (run.Episodes * run.Tasks.Count);
         var mayStop = served.All(planned => planned is { StopsWhenRuined: true, Scenario.Settings.IsBuiltIn: true });
@@ -204,7 +205,11 @@ internal sealed class RunBatch
             // The result was taken when the model was ruined.
         }
 
-        return [.. served.Select(planned => results[planned.Key])];
+        return [.. served.Select(Complete)];
+
+        ReplicationResult Complete(PlannedRun planned) =>
+            recovered[planned.Key]?.Apply(results[planned.Key], _factories[planned.Scenario], cancellation)
+                ?? results[planned.Key];
 
         void Conclude(int episodes, ImmutableArray<ChainVerdict> ledgers)
         {
@@ -216,6 +221,7 @@ internal sealed class RunBatch
                     Loads = RecordsLoads ? run.NetworkLoad.Measure() : null,
                 };
                 results[planned.Key] = planned.TrainsOnlyForTimes ? RemoveScores(result, planned) : result;
+                recovered[planned.Key] = RecoveredTimes.Find(planned, run, reports);
             }
         }
 

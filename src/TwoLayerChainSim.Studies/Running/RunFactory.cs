@@ -54,6 +54,12 @@ internal sealed class RunFactory(
         World = _world with { Attacks = StandInVerdicts.ReverseDetection(_world.Attacks) },
     };
 
+    /// <summary>The factory of the same runs without training, or this one if they cannot do without.</summary>
+    internal RunFactory WithoutTraining => field ??=
+        scenario.Trains && scenario.With(TrainingNeed.Off).Scenario is { } untrained
+            ? new(untrained, data: null, calendar, programs: programs)
+            : this;
+
     /// <summary>The warnings and notes about the input files.</summary>
     internal IEnumerable<ScenarioDiagnostic> FileWarnings => TraceFile.Warnings(scenario, _world)
         .Concat(BackboneFile.Warnings(scenario))

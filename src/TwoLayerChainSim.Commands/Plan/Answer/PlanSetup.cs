@@ -3,6 +3,7 @@ using TwoLayerChainSim.Answers.Formatting;
 using TwoLayerChainSim.Commands.Plan.Questions;
 using TwoLayerChainSim.Commands.Plan.Results;
 using TwoLayerChainSim.Commands.Plan.Search;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Commands.Plan.Answer;
 
@@ -86,6 +87,16 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
                 LongOperation.CoversRotations(Scenario) ? "faulty sites lead in turn" : "faults begin only once";
             var timed = LongOperation.CountTimed(episodes);
             full.Add($"Timed: the last {timed} of {episodes} episodes, since {reason}.");
+        }
+
+        if (Scenario is { Settings: { Plan.Outages: > 0, World.Transactions.Total: 0 }, RotatesLeaders: false }
+            && Scenario.Uses(ChainOptions.LeaderKey) && Scenario.Settings.World.Chain.Leader != LeaderOrder.First)
+        {
+            var world = Scenario.Settings.World;
+            var timeout = world.TimeUnit.Scale(world.Chain.ViewTimeoutUnits).TotalSeconds;
+            Add(
+                $"Replacing a leader that fails takes at least {PlanWords.Number(timeout)} s more, once.",
+                isInBrief: true);
         }
 
         var doubts = _state.Candidates.SelectMany(row => row.Samples).ToLookup(run => run.Doubt);

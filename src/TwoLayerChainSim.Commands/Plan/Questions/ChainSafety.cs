@@ -17,12 +17,12 @@ internal sealed class ChainSafety
         FailedSites failed)
     {
         (_settings, _chains, _failed) = (settings, chains, failed);
-        var nodes = settings.World.MecNodes;
+        var (nodes, options) = (settings.World.MecNodes, settings.World.Chain);
         (ImmutableArray<int> Members, string Protocol)[] committees =
             [.. chains.Select(chain => (ShardLayout.SelectValidators(chain.Sites, validators), chain.Protocol))];
         Validators = committees.Max(one => one.Members.Length);
         var spare = committees.Min(committee =>
-            ConsensusCatalog.FindCommittee(committee.Protocol).Faults(committee.Members.Length)
+            options.CountTolerated(committee.Protocol, committee.Members.Length)
             - committee.Members.Intersect(failed.Named).Count());
         IsStoppedByFaults = spare < 0;
         Outages = Math.Max(0, spare - failed.Drawn);
@@ -32,7 +32,8 @@ internal sealed class ChainSafety
             .. from committee in committees
                let count = committee.Members.Length
                let voters = committee.Members.Take(ConsensusCatalog.FindCommittee(committee.Protocol).Voters(count))
-               select FaultThresholds.Compute(committee.Protocol, count, voters.Intersect(failed.Named).Count()),
+               let down = voters.Intersect(failed.Named).Count()
+               select FaultThresholds.Compute(options, committee.Protocol, count, down),
         ]);
         Compromised = Math.Min(nodes, CompromisedSites.Count(settings));
 
@@ -41,7 +42,7 @@ internal sealed class ChainSafety
         var named = sharesTolerance ? failed.Named : [];
         var drawn = sharesTolerance ? Math.Min(nodes - Compromised, settings.Plan.Outages + failed.Drawn) : 0;
         Down = named.Length + drawn;
-        Capture = new CaptureRisk(nodes, committees);
+        Capture = new CaptureRisk(nodes, committees, options);
         var remaining = Capture.RemoveFailed(named);
         SitesToBreakOne = Math.Max(0, remaining.NodesToBreakOne);
         Risk = remaining.Compute(Math.Min(nodes - named.Length, Compromised + drawn));

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Consensus;
+using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Commands.Plan.Questions;
 
@@ -9,8 +10,14 @@ namespace TwoLayerChainSim.Commands.Plan.Questions;
 internal readonly record struct FaultThresholds(int Halt, int Fork, int Forge)
 {
     /// <param name="down">The voters that are down for good. They help to halt a chain, but cast no vote.</param>
-    public static FaultThresholds Compute(string protocol, int members, int down)
+    public static FaultThresholds Compute(ChainOptions options, string protocol, int members, int down)
     {
+        // An attacker takes the largest stakes, of which a third halts a chain or forks it.
+        if (options.WeighVotes(protocol, members) is { } weights)
+        {
+            return new(Math.Max(0, weights.Faults + 1 - down), Fork: weights.Faults + 1, Forge: weights.Quorum);
+        }
+
         var committee = ConsensusCatalog.FindCommittee(protocol);
         var (voters, quorum) = (committee.Voters(members), committee.Quorum(members));
         var halt = Math.Max(0, voters - quorum + 1 - down);

@@ -15,9 +15,6 @@ internal static class LongOperation
     /// <summary>The longest rotation that a run covers in a test, whose many random starts reach all leaders.</summary>
     private const int MaxTestedRotation = 32;
 
-    /// <summary>The same in an estimate, which has only a few runs.</summary>
-    private const int MaxEstimatedRotation = 256;
-
     /// <summary>The timed episodes of concurrent tasks, whose queues settle slowly.</summary>
     private const int MinConcurrentEpisodes = 16;
 
@@ -31,7 +28,7 @@ internal static class LongOperation
     public static bool IsLengthened(ResolvedScenario scenario) =>
         OperatorQuestion.IsAsked(scenario) && !scenario.Trains
         && scenario.Settings.World.Load.TaskEpisodes == 0 && scenario.ConsensusKey is not null
-        && ListLastingFaults(scenario).Any();
+        && LastingFaults.List(scenario).Any();
 
     /// <summary>Lengthens a candidate's run, so that each site leads equally often in its timed episodes.</summary>
     public static PlannedRun Lengthen(PlannedRun run)
@@ -43,16 +40,16 @@ internal static class LongOperation
 
         var settings = run.Scenario.Settings;
         var world = settings.World;
-        var lastOnset = ListLastingFaults(run.Scenario).Select(fault => fault.FirstEpisode)
+        var lastOnset = LastingFaults.List(run.Scenario).Select(fault => fault.FirstEpisode)
             .Where(first => first <= Math.Max(2, settings.Episodes)).DefaultIfEmpty(1).Max();
 
         // The warm-up includes the onset, whose one-off costs do not recur.
         var timed = Math.Max(CountTimed(settings.Episodes), TimedPerWarmUp * lastOnset);
         timed = Math.Max(timed, world.Tasks > 1 ? MinConcurrentEpisodes : 1);
 
-        var rotation = world.Gmuc.CountValidators(ShardLayout.ListSites(world).Max(sites => sites.Length));
+        var rotation = LastingFaults.CountRotation(run.Scenario);
         var isTested = settings.Plan.Confirm && settings.Plan.Deadline > SimDuration.Zero;
-        if (run.Scenario.RotatesLeaders && rotation <= (isTested ? MaxTestedRotation : MaxEstimatedRotation))
+        if (rotation <= (isTested ? MaxTestedRotation : LastingFaults.MaxRotation))
         {
             timed = rotation * Rounding.Up((double)timed / rotation);
         }
@@ -85,7 +82,10 @@ internal static class LongOperation
             world = hasAllSitesUp
                 ? OutageRounds.RestoreSites(world)
                 : OutageRounds.ChooseSites(world, scenario, replication);
-            return world with { HasRandomStart = hasRandomStart };
+
+            // A lasting leader is replaced only once, which a run of one episode would count as recurring.
+            var isRecovered = scenario.Settings.Plan.Outages > 0 && world.Transactions.Total == 0;
+            return world with { HasRandomStart = hasRandomStart, StartsAfterElection = isRecovered };
         }
     }
 
@@ -94,15 +94,8 @@ internal static class LongOperation
     {
         var (scenario, world) = (factory.Scenario, factory.World);
         var hasUnequalLeaders = world.HasNetwork || world.Attacks.MaliciousMecNodes > 0
-            || ListLastingFaults(scenario).Any(fault => fault.Select is { Count: 0, Fraction: 0 });
+            || LastingFaults.List(scenario).Any(fault => fault.Select is { Count: 0, Fraction: 0 });
         return (hasUnequalLeaders && scenario.RotatesLeaders)
             || world.TraceOwners != TraceOwners.None;
     }
-
-    /// <summary>Lists the faults that keep certain sites from leading, for the rest of the operation.</summary>
-    private static IEnumerable<FaultSpec> ListLastingFaults(ResolvedScenario scenario) =>
-        from fault in scenario.Settings.World.Faults.Faults
-        where fault is { IsNothing: false, Ends: false, On: not FaultTarget.Leaders }
-        where fault.Layers.HasFlag(ChainLayers.Global) && fault.CountFaultySites(scenario.Settings.World.MecNodes) > 0
-        select fault;
 }

@@ -114,11 +114,16 @@ internal sealed class SequentialMeanTest(double least, double slack)
     /// <summary>Estimates the total number of scores that a verdict needs; infinite if the mean is too close.</summary>
     /// <param name="level">The probability of a false verdict.</param>
     /// <param name="isHopeful">Whether to shift the sample mean by one standard error in favour of a verdict.</param>
-    public double Forecast(double level, bool isHopeful)
+    public double Forecast(double level, bool isHopeful) => Forecast(level, isHopeful, isForPass: LooksMet);
+
+    /// <summary>Estimates the scores that a pass needs at best, even if the mean is still too low.</summary>
+    public double ForecastPass(double level) => Forecast(level, isHopeful: true, isForPass: true);
+
+    private double Forecast(double level, bool isHopeful, bool isForPass)
     {
         // The lower bound keeps the variance positive if all scores are equal, despite rounding errors.
         var variance = Math.Max(1e-12, (_sumOfSquares / Scores) - (Mean * Mean));
-        var distance = (LooksMet ? Mean - _high : _low - Mean) + (isHopeful ? Math.Sqrt(variance / Scores) : 0);
+        var distance = (isForPass ? Mean - _high : _low - Mean) + (isHopeful ? Math.Sqrt(variance / Scores) : 0);
         if (distance <= 0)
         {
             return double.PositiveInfinity;
@@ -128,7 +133,7 @@ internal sealed class SequentialMeanTest(double least, double slack)
         // That is largest at s = distance / secondMoment, but s is capped where the whole wealth is at stake. The
         // wealth must grow by a factor of about 2 / level, because one account starts with at most half of it.
         var secondMoment = variance + (distance * distance);
-        var stake = Math.Min(distance / secondMoment, 1 / (LooksMet ? _high : 1 - _low));
+        var stake = Math.Min(distance / secondMoment, 1 / (isForPass ? _high : 1 - _low));
         return Math.Log(2 / level) / ((stake * distance) - (stake * stake * secondMoment / 2));
     }
 

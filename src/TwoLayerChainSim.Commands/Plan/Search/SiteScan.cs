@@ -85,9 +85,10 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
                 contenders.RemoveAll(doubtful.Contains);
             }
 
-            if (contenders is not null && FindGood(contenders) is { } found)
+            if (contenders is not null && FindGood(contenders) is { } good)
             {
-                return Conclude(steps with { UntriedSites = untried < pairs.Key ? untried : null }, found);
+                var found = SeekFewerSites(good);
+                return Conclude(steps with { UntriedSites = untried < found.Sites ? untried : null }, found);
             }
 
             if (contenders is null || (contenders.Count > 0 && !HasRuns))
@@ -112,21 +113,48 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
                orderby row.Trial!.Runs <= FirstRuns, row.Trial!.RunsToGo(isHopeful: false), MeasureShare(row)
                select row,
         ];
-        foreach (var row in promising.TakeWhile(_ => HasRuns))
+        return promising.TakeWhile(_ => HasRuns).Select(Continue)
+            .FirstOrDefault(row => row.Verdict == PlanVerdict.Answer);
+    }
+
+    /// <summary>Continues the close calls below an answer, from the most sites down, until one does not pass.</summary>
+    /// <remarks>Two early late runs end a first test, and all pairs share those replications.</remarks>
+    private PlanCandidate SeekFewerSites(PlanCandidate found)
+    {
+        PlanCandidate[] nearest =
+        [
+            .. from row in _rows.Values
+               where row is { Reason: PlanReason.TooClose, IsOutranked: false } && row.Sites < found.Sites
+               orderby row.Sites descending, row.Trial!.Bets.Min(bet => bet.Mean) descending, row.Shards
+               group row by row.Sites into pairs
+               select pairs.First(),
+        ];
+        foreach (var row in nearest.TakeWhile(_ => HasRuns))
         {
-            var open = row with { Verdict = PlanVerdict.Open, Reason = PlanReason.None };
-            var tested = Test(open, first: PlanSearch.Batch, row.Trial!.Runs + budget.Left - reserved);
-            if (tested.Verdict == PlanVerdict.Answer)
+            var tested = Continue(row);
+            if (tested.Verdict != PlanVerdict.Answer)
             {
-                return Store(tested);
+                Store(tested.Verdict == PlanVerdict.Open ? Refuse(tested, PlanReason.TooClose) : tested);
+                break;
             }
 
-            // A long test that is in time on average makes the answer a close call instead of a miss.
-            var staysAsItIs = tested.Verdict != PlanVerdict.Open || tested.IsCloseCall;
-            Store(staysAsItIs ? tested : Refuse(tested, PlanReason.TooClose));
+            found = tested;
         }
 
-        return null;
+        return found;
+    }
+
+    /// <summary>Gives a close call the remaining runs, as long as it can still pass with them.</summary>
+    private PlanCandidate Continue(PlanCandidate row)
+    {
+        var open = row with { Verdict = PlanVerdict.Open, Reason = PlanReason.None };
+        var count = row.Trial!.Runs + budget.Left - reserved;
+        var tested = Test(open, first: PlanSearch.Batch, count, isHopeless: trial =>
+            trial.Runs >= PlanSearch.MinRunsOfCloseCall && trial.Bets.Max(bet => bet.ForecastPass(Error)) > count);
+
+        // A long test that is in time on average makes the answer a close call instead of a miss.
+        var staysAsItIs = tested.Verdict != PlanVerdict.Open || tested.IsCloseCall;
+        return Store(staysAsItIs ? tested : Refuse(tested, PlanReason.TooClose));
     }
 
     private bool IsNew(SitePair pair) => !_rows.ContainsKey(pair) && !IsRuledOut(pair)
@@ -238,7 +266,7 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
     }
 
     /// <summary>Runs a new trial of a pair until it has a verdict, or no prospect of passing.</summary>
-    private PlanCandidate Test(PlanCandidate row, int first, int count)
+    private PlanCandidate Test(PlanCandidate row, int first, int count, Predicate<Trial>? isHopeless = null)
     {
         var trial = CreateTrial();
         List<PlanSample> samples = [.. row.Samples.Where(run => run.Replication < first)];
@@ -246,7 +274,7 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
         {
             samples.Add(run);
             trial.Add(Score(run));
-            if (trial.Meets is not null || IsHopeless(trial, count))
+            if (trial.Meets is not null || (isHopeless?.Invoke(trial) ?? IsHopeless(trial, count)))
             {
                 break;
             }

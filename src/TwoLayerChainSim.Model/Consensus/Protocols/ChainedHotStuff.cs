@@ -81,7 +81,7 @@ internal partial class ChainedHotStuff : IConsensusProtocol
 
     public void TimerExpired(int timer)
     {
-        if (!_decisions.IsDone)
+        if (!_decisions.IsDone && !BeginRoundOfNextLeader())
         {
             AbandonView();
             _deferred.Replay(_handle);
@@ -212,6 +212,7 @@ internal partial class ChainedHotStuff : IConsensusProtocol
     private void Accept(ChainBlock block)
     {
         _isOpen = true;
+        _awaitedLeader = null;
         _lastAccepted = block;
         _voted = block;
         _votes.Clear();

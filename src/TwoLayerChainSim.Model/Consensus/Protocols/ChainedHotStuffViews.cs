@@ -22,6 +22,9 @@ internal partial class ChainedHotStuff
     /// <summary>True if the replica has left view 1 at once, because that leader would have led it.</summary>
     private bool _hasSkippedView;
 
+    /// <summary>The leader whose own round runs although it has formed no certificate; null outside that.</summary>
+    private int? _awaitedLeader;
+
     /// <summary>False from a view change until the new view has its first block.</summary>
     private bool _isOpen = true;
     private bool _sawQuorumOfViewChanges;
@@ -31,6 +34,30 @@ internal partial class ChainedHotStuff
     /// to plant a bug.
     /// </summary>
     protected virtual CertifiedBlock? ChooseBlockToExtend(CertifiedBlock? highest) => highest;
+
+    /// <summary>True if only a certificate ends a round, so that the votes' collector still has its own.</summary>
+    protected virtual bool AwaitsRoundOfCollector => false;
+
+    /// <summary>Waits a second timeout for the leader that got the last votes, unless it is known to run.</summary>
+    /// <returns>False if the view ends now.</returns>
+    private bool BeginRoundOfNextLeader()
+    {
+        if (!AwaitsRoundOfCollector || _view > 0 || _settings.HasLastingLeader || _lastAccepted is null
+            || _awaitedLeader is not null)
+        {
+            return false;
+        }
+
+        var leader = GetLeader(view: 0, _lastAccepted.Height + 1);
+        if (leader == _settings.Index || _latestViews[leader] > 0)
+        {
+            return false;
+        }
+
+        _awaitedLeader = leader;
+        SetTimer();
+        return true;
+    }
 
     private void AbandonView()
     {
@@ -44,6 +71,7 @@ internal partial class ChainedHotStuff
     {
         _view = view;
         _isOpen = false;
+        _awaitedLeader = null;
         _lastAccepted = null;
         _sawQuorumOfViewChanges = false;
 
@@ -85,6 +113,11 @@ internal partial class ChainedHotStuff
         }
 
         _latestViews[message.From] = message.View;
+        if (message.From == _awaitedLeader)
+        {
+            AbandonView();
+        }
+
         if (FindViewToJoin() is { } view)
         {
             MoveTo(view);

@@ -47,7 +47,7 @@ public sealed class DecisionLog(ReplicaSettings settings, IReplicaContext contex
         var isForDecision = certificate.Phase == VotePhase.Commit
             && certificate.Height == Height
             && certificate.Value == decision.Proposal.Value;
-        return isForDecision && certificate.IsValid(settings.Quorum, settings.Signer) ? decision : null;
+        return isForDecision && settings.Accepts(certificate) ? decision : null;
     }
 
     /// <summary>Sends all decisions from a height on.</summary>

@@ -207,7 +207,7 @@ internal class Pbft : ViewReplica
 
     private void CheckPrepared()
     {
-        if (_isPrepared || _proposal is null || _prepares.Count(_proposal.Value) < Settings.Quorum)
+        if (_isPrepared || _proposal is null || !Settings.HasQuorum(_prepares, _proposal.Value))
         {
             return;
         }
@@ -221,7 +221,7 @@ internal class Pbft : ViewReplica
 
     private void CheckCommitted()
     {
-        if (_isPrepared && _commits.Count(_proposal!.Value) >= Settings.Quorum)
+        if (_isPrepared && Settings.HasQuorum(_commits, _proposal!.Value))
         {
             var certificate = _commits.ToCertificate(VotePhase.Commit, Height, View, _proposal.Value);
             Decide(new Decision(Height, View, _proposal, certificate));

@@ -9,9 +9,7 @@ namespace TwoLayerChainSim.Model.Consensus.Protocols;
 /// </summary>
 /// <remarks>
 /// The paper chooses proposers by weighted round-robin. Here each is drawn by a hash that every replica can compute, so
-/// successive proposers are independent. The paper also weights votes by stake. Here each validator has one vote, and
-/// stake affects only proposing. The reason is that all protocols share the code for fault bounds, certificates and
-/// safety checks, and that code counts replicas.
+/// successive proposers are independent. Votes count by <see cref="VoteWeights"/>.
 /// </remarks>
 internal sealed class Pos(ReplicaSettings settings, IReplicaContext context, IReplicaApplication application)
     : Ibft(settings, context, application)

@@ -15,6 +15,10 @@ internal sealed class TwoChainHotStuff(
     : ChainedHotStuff(settings, context, application)
 {
     /// <inheritdoc/>
+    /// <remarks>So a dead leader costs two timeouts, as in the authors' implementation.</remarks>
+    protected override bool AwaitsRoundOfCollector => true;
+
+    /// <inheritdoc/>
     protected override ChainBlock? GetLockedBlock(CertifiedBlock certified) => certified.Block;
 
     /// <inheritdoc/>

@@ -12,7 +12,7 @@ public sealed record PreparedValue(VoteCertificate Certificate, Proposal Proposa
     /// </summary>
     public bool IsProved(int height, int view, ReplicaSettings settings) =>
         Certificate.Phase == VotePhase.Prepare && Certificate.Height == height && Certificate.View < view
-        && Certificate.Value == Proposal.Value && Certificate.IsValid(settings.Quorum, settings.Signer);
+        && Certificate.Value == Proposal.Value && settings.Accepts(Certificate);
 }
 
 /// <summary>
@@ -89,7 +89,8 @@ public sealed record NewView(int Height, int View, ImmutableArray<ViewChange> Vi
             }
         }
 
-        return ViewChanges.Length >= settings.Quorum;
+        return ViewChanges.Length >= settings.Quorum
+            && (settings.Weights is null || settings.Weights.IsQuorum(ViewChanges.Select(change => change.Sender)));
     }
 }
 
@@ -141,6 +142,10 @@ internal sealed class ViewChangeLog(int replicas)
     /// <summary>Counts the replicas whose latest view change is for <paramref name="view"/>.</summary>
     public int Count(int view) => _countByView.TryGetValue(view, out var count) ? count : 0;
 
+    /// <summary>Returns whether the latest view changes of a quorum are for <paramref name="view"/>.</summary>
+    public bool HasQuorum(int view, ReplicaSettings settings) => Count(view) >= settings.Quorum
+        && (settings.Weights is null || settings.Weights.IsQuorum(GetByView(view).Select(change => change.Sender)));
+
     /// <summary>Counts the replicas whose latest view change is for a view below <paramref name="view"/>.</summary>
     public int CountBelow(int view)
     {
@@ -158,11 +163,11 @@ internal sealed class ViewChangeLog(int replicas)
         [.. _latest.Where(change => change?.View == view).Select(change => change!)];
 
     /// <summary>
-    /// Returns the lowest announced view above <paramref name="view"/> if more than <paramref name="faults"/> replicas
+    /// Returns the lowest announced view above <paramref name="view"/> if more than the tolerated replicas
     /// have announced such views; otherwise null. At least one of these replicas is then correct, so faulty replicas
     /// alone cannot force a view change (Castro and Liskov, OSDI 1999, section 4.5.2).
     /// </summary>
-    public int? FindViewToJoin(int view, int faults)
+    public int? FindViewToJoin(int view, ReplicaSettings settings)
     {
         var count = 0;
         var lowestView = int.MaxValue;
@@ -175,6 +180,8 @@ internal sealed class ViewChangeLog(int replicas)
             }
         }
 
-        return count > faults ? lowestView : null;
+        var mayAllBeFaulty = count <= settings.Faults || (settings.Weights is { } weights
+            && weights.AreTolerated(Enumerable.Range(0, _latest.Length).Where(one => GetLatestView(one) > view)));
+        return mayAllBeFaulty ? null : lowestView;
     }
 }

@@ -81,14 +81,14 @@ public abstract partial class ViewReplica
         }
 
         // Join a later view once more than f replicas, and thus a correct one, have announced later views.
-        if (_viewChanges.FindViewToJoin(View, Settings.Faults) is { } view)
+        if (_viewChanges.FindViewToJoin(View, Settings) is { } view)
         {
             MoveTo(view, tellAll: true);
             return;
         }
 
         OpenViewIfLeader();
-        if (!IsOpen && !_sawQuorumOfViewChanges && _viewChanges.Count(View) >= Settings.Quorum)
+        if (!IsOpen && !_sawQuorumOfViewChanges && _viewChanges.HasQuorum(View, Settings))
         {
             // A quorum now waits for the same leader, so the leader's timeout restarts.
             _sawQuorumOfViewChanges = true;
@@ -98,7 +98,7 @@ public abstract partial class ViewReplica
 
     private void OpenViewIfLeader()
     {
-        if (!IsOpen && IsLeader && _viewChanges.Count(View) >= Settings.Quorum)
+        if (!IsOpen && IsLeader && _viewChanges.HasQuorum(View, Settings))
         {
             var changes = _viewChanges.GetByView(View);
             EnterView(View);

@@ -117,7 +117,9 @@ internal class Chain(
         {
             Leaders.NoteOutages(request.Options, members, outcome, episode);
             var voters = committeeRun.Voters.Except(faults.SelectMany(fault => fault.ListLastingFailures()));
-            Quorum = new([.. voters.Select(replica => mecNodes[replica])], committeeRun.Committee.Quorum);
+            var sound = voters.Select(replica => mecNodes[replica]).ToHashSet();
+            var all = SiteQuorum.Create(world.Options.Chain, request.Options.Protocol, mecNodes);
+            Quorum = all with { Voters = [.. all.Voters.Where(sound.Contains)] };
         }
 
         if (request.IsChargedToEpisode)

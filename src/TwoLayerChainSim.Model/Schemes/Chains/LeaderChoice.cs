@@ -1,17 +1,34 @@
+using TwoLayerChainSim.Engine;
+using TwoLayerChainSim.Model.Consensus;
+
 namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>The choice of a leader that stays in office. Members are given by their backbone nodes.</summary>
 internal static class LeaderChoice
 {
+    /// <summary>Returns the replica index of the leader at the start of a run.</summary>
+    public static int ChooseFirst(SimulatedWorld world, ImmutableArray<int> sites, string protocol)
+    {
+        var quorum = ConsensusCatalog.FindCommittee(protocol).Quorum(sites.Length);
+        var first = ChoosePreferred(world, ImmutableArray.CreateRange(sites, world.BackboneNode), quorum);
+        if (!world.Options.StartsAfterElection || world.Options.GetLeaderOrder(protocol) != LeaderOrder.Elected)
+        {
+            return first;
+        }
+
+        return Enumerable.Range(first, sites.Length).Select(turn => turn % sites.Length)
+            .FirstOrDefault(seat => !world.Faults.IsDown(sites[seat], episode: 1, SimTime.Zero), defaultValue: first);
+    }
+
     /// <summary>Returns the replica index of the named leader, the best connected member or else the first.</summary>
-    public static int ChooseFirst(SimulatedWorld world, ImmutableArray<int> members, int quorum)
+    private static int ChoosePreferred(SimulatedWorld world, ImmutableArray<int> members, int quorum)
     {
         if (world.Options.Chain.LeaderNode is { } named && world.Topology.Backbone.Names.Find(named) is { } leader)
         {
             return Math.Max(0, members.IndexOf(leader));
         }
 
-        var isChosen = world.Options.Chain.Leader is LeaderOrder.Auto or LeaderOrder.ByProtocol
+        var isChosen = world.Options.Chain.Leader == LeaderOrder.Auto
             || world.Options is { Chain.Leader: LeaderOrder.Elected, Transactions.Total: > 0 };
         return isChosen && world.Options.HasNetwork ? members.IndexOf(Rank(world, members, quorum).First()) : 0;
     }

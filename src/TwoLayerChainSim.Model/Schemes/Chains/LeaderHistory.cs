@@ -22,6 +22,12 @@ internal sealed class LeaderHistory(LeaderOrder order)
 
     public LeaderOrder Order => order;
 
+    /// <inheritdoc cref="CommitteeProtocol.FollowsProposer"/>
+    public bool FollowsProposer { get; init; }
+
+    /// <summary>The turns that failed leaders have passed on for good.</summary>
+    public int SkippedTurns { get; private set; }
+
     /// <summary>The decisions in which a leader timed out, or which failed.</summary>
     public long Failures { get; private set; }
 
@@ -70,6 +76,7 @@ internal sealed class LeaderHistory(LeaderOrder order)
         var proposer = IsChained(options) ? outcome.Decisions.FirstOrDefault()?.Proposal.Origin?.Node : null;
         _nodeInOffice = proposer ?? leaders[FindLastLeader(options, outcome) % leaders.Length];
         IsVacant = outcome.Decisions.IsEmpty;
+        SkippedTurns += FollowsProposer && !IsVacant ? outcome.Decisions[0].View : 0;
         Failures += outcome.HasLeaderFailed || HasLaterLeaderFailed(options, outcome) ? 1 : 0;
         if (outcome.ViewChanges == 0)
         {

@@ -4,6 +4,7 @@ using TwoLayerChainSim.Model.Consensus.Misbehaviour.Replicas;
 using TwoLayerChainSim.Model.Ledger;
 using TwoLayerChainSim.Model.Schemes.Episodes;
 using TwoLayerChainSim.Model.Schemes.World;
+using TwoLayerChainSim.Model.Schemes.World.Outages;
 using TwoLayerChainSim.Model.Schemes.World.Shards;
 using TwoLayerChainSim.Model.Schemes.World.Transactions;
 
@@ -52,13 +53,16 @@ internal sealed class ModelChain : Chain, ILoadedChain
         Nodes = [.. Certified.MecNodes!];
         Sites = sites;
         Protocol = protocol;
-        Leaders = new(world.Options.GetLeaderOrder(protocol));
+        Leaders = new(world.Options.GetLeaderOrder(protocol))
+        {
+            FollowsProposer = world.Options.FollowsProposer(protocol),
+        };
         _backboneNodes = [.. Nodes.Select(world.BackboneNode)];
 
         // Pipelining is used only if tasks share MEC nodes, as a single task never has two blocks ready. A chained
         // protocol limits its blocks in flight itself, to ChainedBlocks, so it needs no window.
         var committee = ConsensusCatalog.FindCommittee(protocol);
-        Quorum = new(Nodes[..committee.Voters(Nodes.Length)], committee.Quorum(Nodes.Length));
+        Quorum = SiteQuorum.Create(world.Options.Chain, protocol, Nodes);
         var isChained = committee.ChainedBlocks > 0 && world.Shared is not null
             && world.Options.Gmuc.Window != 1 && Nodes.Length > 1;
         _window = world.Options.Gmuc.Window ?? (isChained ? int.MaxValue : committee.Window);
@@ -361,7 +365,7 @@ internal sealed class ModelChain : Chain, ILoadedChain
     /// <summary>Lets the next block start once a quorum has stored this one, as a distant member only lags.</summary>
     /// <remarks>A member that lags by more than a round trip has a backlog, which must not grow.</remarks>
     private QuorumWatch WatchQuorum(BlockInFlight inFlight, int leader, int? nextLeader) =>
-        new(Quorum!.Size, nextLeader, () => World.Simulator.After(World.Units(World.Options.Chain.StoreUnits), () =>
+        new(Nodes, Quorum!, nextLeader, () => World.Simulator.After(World.Units(World.Options.Chain.StoreUnits), () =>
         {
             if (inFlight.Run is { Finished.IsCompleted: false })
             {
@@ -423,7 +427,7 @@ internal sealed class ModelChain : Chain, ILoadedChain
 
     /// <summary>Returns the replica index of a turn's first leader.</summary>
     private int GetLeaderIndex(int turn) => Leaders.Order == LeaderOrder.Turns
-        ? turn % Nodes.Length
+        ? (turn + Leaders.SkippedTurns) % Nodes.Length
         : Leaders.FindElected(Nodes.Select(SimulatedWorld.NodeOfMec))
-            ?? (_fixedLeader ??= LeaderChoice.ChooseFirst(World, _backboneNodes, Quorum!.Size));
+            ?? (_fixedLeader ??= LeaderChoice.ChooseFirst(World, Nodes, Protocol));
 }

@@ -22,7 +22,8 @@ internal sealed record SiteVote(string Protocol, int Members, int Faulty, int Do
         }
 
         var (down, lying, compromised) = (0, 0, 0);
-        foreach (var (member, original) in wiring.Members.Zip(originals))
+        var faulty = new List<int>();
+        foreach (var (replica, (member, original)) in wiring.Members.Zip(originals).Index())
         {
             if (member.IsAwaitedAt(world.Simulator.Now))
             {
@@ -33,11 +34,13 @@ internal sealed record SiteVote(string Protocol, int Members, int Faulty, int Do
             if (!member.IsCorrect || member.Application != original.Application)
             {
                 lying++;
+                faulty.Add(replica);
                 compromised += world.MaliciousMecNodes.Colludes(member.Node) ? 1 : 0;
             }
             else if (member.Fault is CrashedReplica or CombinedFault)
             {
                 down++;
+                faulty.Add(replica);
             }
         }
 
@@ -48,6 +51,14 @@ internal sealed record SiteVote(string Protocol, int Members, int Faulty, int Do
         }
 
         var tolerated = lying > 0 ? entry.CountToleratedByzantine(members) : entry.Committee.Faults(members);
+        if (world.Options.Chain.WeighVotes(protocol, members) is { } weights)
+        {
+            // How many of these members are tolerated depends on their stakes.
+            var largestFirst = faulty.OrderByDescending(weights.GetShare);
+            var most = Enumerable.Range(1, faulty.Count).Count(count => weights.AreTolerated(largestFirst.Take(count)));
+            tolerated = Math.Max(weights.Faults, most);
+        }
+
         return new SiteVote(protocol, members, down + lying, down, compromised, tolerated);
     }
 }

@@ -42,12 +42,9 @@ public enum LeaderOrder
         "Ongaro & Ousterhout 2014, Sec. 5.2")]
     Elected,
 
-    [Choice("As by-protocol under transactions.total; otherwise only Raft keeps its leader", "[P]")]
-    Auto,
-
-    [Choice("Raft, PBFT and RBFT keep their leader until it fails; other protocols take turns",
+    [Choice("As in the real protocol: Raft, PBFT and RBFT keep their leader until it fails, and the others take turns",
         "Castro & Liskov 1999; Ongaro & Ousterhout 2014")]
-    ByProtocol,
+    Auto,
 }
 
 /// <summary>The attribute of a text setting that suggests the members of an enumeration but accepts any name.</summary>
@@ -141,8 +138,7 @@ public sealed record ChainOptions
         {
             "turns" => LeaderOrder.Turns,
             "elected" => LeaderOrder.Elected,
-            "auto" => LeaderOrder.Auto,
-            "by-protocol" => LeaderOrder.ByProtocol,
+            "auto" or "by-protocol" => LeaderOrder.Auto,
             _ => LeaderOrder.First,
         };
         init => LeaderName = KeyChoice.Word(value.ToString());
@@ -188,7 +184,15 @@ public sealed record ChainOptions
     /// <summary>Assigns stakes by Zipf's law with the exponent <see cref="StakeSkew"/>.</summary>
     /// <param name="members">The members by replica index; the first gets the largest stake.</param>
     public ImmutableArray<CommitteeMember> WithStakes(IEnumerable<CommitteeMember> members) =>
-        [.. members.Select((member, k) => member with { Stake = Math.Pow(k + 1, -StakeSkew) })];
+        [.. members.Select((member, k) => member with { Stake = GetStake(k) })];
+
+    /// <summary>Returns the weights of a committee's votes; null if each member has one vote.</summary>
+    internal VoteWeights? WeighVotes(string protocol, int members) =>
+        VoteWeights.Find(ConsensusCatalog.FindCommittee(protocol), Enumerable.Range(0, members).Select(GetStake));
+
+    /// <summary>Counts the faulty members that a committee tolerates, whichever they are.</summary>
+    internal int CountTolerated(string protocol, int members) =>
+        WeighVotes(protocol, members)?.Faults ?? ConsensusCatalog.FindCommittee(protocol).Faults(members);
 
     /// <summary>
     /// Creates a committee's options for one execution of its protocol, with timeouts that fit its load.
@@ -205,7 +209,7 @@ public sealed record ChainOptions
             BaseTimeout = firstTimeout,
             SendingTime = ComputeSendingTime(load),
             Growth = ViewGrowth,
-            Patience = firstTimeout.Scale(Patience),
+            Patience = firstTimeout.Scale(GetPatience(protocol)),
             VoteBits = VoteBits,
             ViewsMax = ViewsMax,
 
@@ -216,7 +220,11 @@ public sealed record ChainOptions
 
     /// <summary>Returns a copy with a longer first timeout and a correspondingly longer overall time limit.</summary>
     internal CommitteeOptions ExtendTimeouts(CommitteeOptions options, SimDuration extra) =>
-        options with { BaseTimeout = options.BaseTimeout + extra, Patience = options.Patience + extra.Scale(Patience) };
+        options with
+        {
+            BaseTimeout = options.BaseTimeout + extra,
+            Patience = options.Patience + extra.Scale(GetPatience(options.Protocol)),
+        };
 
     /// <summary>Returns a copy whose timers allow for a longer time on the links.</summary>
     internal CommitteeOptions AllowForSending(CommitteeOptions options, SimDuration extra) =>
@@ -231,6 +239,12 @@ public sealed record ChainOptions
         var processing = timeUnit.Scale(ProcessingUnits * load.Messages);
         return SimDuration.Max(timeUnit.Scale(ViewTimeoutUnits), (processing + ComputeSendingTime(load)) * 2);
     }
+
+    private double GetStake(int rank) => Math.Pow(rank + 1, -StakeSkew);
+
+    /// <summary>The usual patience lets a second leader propose, also where a dead one costs two timeouts.</summary>
+    private double GetPatience(string protocol) =>
+        FixedPatience ?? (UsualPatience + (ConsensusCatalog.Find(protocol).Committee?.ExtraTimeouts ?? 0));
 
     private SimDuration ComputeSendingTime(DecisionLoad load)
     {

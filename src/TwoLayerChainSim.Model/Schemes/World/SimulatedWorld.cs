@@ -84,7 +84,7 @@ public sealed class SimulatedWorld
         };
         Processors = new MecProcessors(simulator, options.MecNodes);
 
-        Shared = options.Load.Tasks > 0 ? new SharedNodes(simulator, options.MecNodes) : null;
+        Shared = options.Load.Tasks > 0 ? new(simulator, options.MecNodes) { Voting = options.Chain } : null;
         TransactionMeter = options.HasSingleTransactions ? new TransactionMeter(simulator, options, Shared!) : null;
         var d2dLinks = new LinkBudget(Topology, options.Radio, streams, options.D2d.PathLoss, DevicePositions);
         D2d = new CellD2d(options, simulator, Topology, streams, Cellular, d2dLinks, tasksByCell);

@@ -341,19 +341,24 @@ public sealed record WorldOptions
     internal bool HasRandomLinkFaults => Faults.Faults.Any(fault =>
         fault is { IsNothing: false, Ends: false, Probability: < 1 } && fault.Layers.HasFlag(ChainLayers.Global));
 
-    /// <summary>True if leaders stay or rotate as in the real protocol, which matters most under a load.</summary>
-    internal bool HasRealLeaders => Chain.Leader == LeaderOrder.ByProtocol || Transactions.Total > 0;
+    /// <summary>True if leaders stay or rotate as in the real protocol. A load always needs that.</summary>
+    internal bool HasRealLeaders => Chain.Leader == LeaderOrder.Auto || Transactions.Total > 0;
+
+    /// <summary>True if a chain has already replaced a lasting leader that is down from the start.</summary>
+    internal bool StartsAfterElection { get; init; }
 
     /// <summary>Returns the rule that a chain of sites follows with a protocol: turns, first or elected.</summary>
     internal LeaderOrder GetLeaderOrder(string protocol)
     {
-        if (Chain.Leader is not (LeaderOrder.Auto or LeaderOrder.ByProtocol))
+        if (Chain.Leader != LeaderOrder.Auto)
         {
             return Chain.Leader;
         }
 
-        var committee = ConsensusCatalog.FindCommittee(protocol);
-        var keepsLeader = HasRealLeaders ? committee.KeepsLeader : committee.HoldsElections;
-        return keepsLeader ? LeaderOrder.Elected : LeaderOrder.Turns;
+        return ConsensusCatalog.FindCommittee(protocol).KeepsLeader ? LeaderOrder.Elected : LeaderOrder.Turns;
     }
+
+    /// <summary>Returns whether the turn passes on from the member that has really proposed the last block.</summary>
+    internal bool FollowsProposer(string protocol) => HasRealLeaders && GetLeaderOrder(protocol) == LeaderOrder.Turns
+        && ConsensusCatalog.FindCommittee(protocol).FollowsProposer;
 }

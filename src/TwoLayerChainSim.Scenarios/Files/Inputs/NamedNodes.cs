@@ -92,7 +92,7 @@ internal sealed class NamedNodes(ResolvedScenario scenario, BackboneGraph graph,
     private void CheckLeader(string name)
     {
         // Under the other rules, the first member of a committee leads if the named node is no member.
-        const string Allowed = "auto, by-protocol, elected, turns, first, or a backbone node that has a MEC node";
+        const string Allowed = "auto, elected, turns, first, or a backbone node that has a MEC node";
         var field = LocateKey("consensus.leader") with { Allowed = Allowed };
         var mustHost = World.Sites.Rule == SiteRule.First;
         if (CheckName(name, field) && mustHost && !Hosts.Contains(graph.Names.Find(name)!.Value))

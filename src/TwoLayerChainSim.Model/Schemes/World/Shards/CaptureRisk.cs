@@ -16,14 +16,18 @@ internal sealed class CaptureRisk
 
     /// <param name="nodes">The number of all MEC nodes.</param>
     /// <param name="chains">At least one chain, with its MEC nodes in replica order.</param>
-    public CaptureRisk(int nodes, IEnumerable<(ImmutableArray<int> Members, string Protocol)> chains)
+    /// <param name="options">With unequal stakes, every attacker counts as if it had the largest.</param>
+    public CaptureRisk(
+        int nodes, IEnumerable<(ImmutableArray<int> Members, string Protocol)> chains, ChainOptions? options = null)
     {
         // Where only some members vote, they are the first: MEC nodes have equal reputations and falling stakes.
         var committees =
             from chain in chains
             let protocol = ConsensusCatalog.Find(chain.Protocol)
             let voters = chain.Members.Take(protocol.Committee!.Voters(chain.Members.Length)).Order().ToArray()
-            select (Voters: voters, Tolerated: protocol.CountToleratedByzantine(chain.Members.Length));
+            let weights = options?.WeighVotes(chain.Protocol, chain.Members.Length)
+            select (Voters: voters,
+                Tolerated: weights?.Faults ?? protocol.CountToleratedByzantine(chain.Members.Length));
         _nodes = nodes;
         _chains = [.. committees.DistinctBy(chain => (string.Join(',', chain.Voters), chain.Tolerated))];
     }

@@ -59,6 +59,9 @@ public sealed class SharedNodes(Simulator simulator, int nodes)
     /// <summary>Number of members of the smallest chain; 0 if there is no chain.</summary>
     public int SmallestChain => _chains.Select(chain => chain.Nodes.Length).DefaultIfEmpty().Min();
 
+    /// <summary>The settings that weigh the votes; null for one vote each.</summary>
+    internal ChainOptions? Voting { get; init; }
+
     /// <summary>
     /// Returns the probability that some chain is captured, that is, has more Byzantine members than it tolerates. If
     /// very many chains overlap, returns an upper bound.
@@ -73,7 +76,7 @@ public sealed class SharedNodes(Simulator simulator, int nodes)
         }
 
         var chains = _chains.Select(chain => (chain.Nodes, chain.Protocol));
-        return new CaptureRisk(nodes, chains).Compute(byzantine).Probability;
+        return new CaptureRisk(nodes, chains, Voting).Compute(byzantine).Probability;
     }
 
     /// <summary>Creates one queue per node; <paramref name="name"/> labels a node's delays in explanations.</summary>

@@ -1,0 +1,54 @@
+using TwoLayerChainSim.Answers.Formatting;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Schemes;
+
+namespace TwoLayerChainSim.Answers.Findings;
+
+/// <summary>The sentences on faulty sites and their leaders: which time counts, and what happens only once.</summary>
+internal static class RecoveryText
+{
+    /// <summary>Says that times are those after the onset of lasting faults, and what that onset cost.</summary>
+    public static string Describe(IEnumerable<ObservedPoint> points)
+    {
+        ObservedPoint[] timed = [.. points.Where(point => point.Counts.Any(run => run.Recovery is not null))];
+        if (timed.Length == 0)
+        {
+            return string.Empty;
+        }
+
+        var rotates = timed.Any(point => point.Run.Scenario.RotatesLeaders);
+        var rotations = rotates ? ", over whole rotations of the leaders" : "";
+        var longest = timed.SelectMany(point => point.Counts).Where(run => run.Recovery is { IsOwn: false })
+            .Max(run => run.Recovery?.Episodes);
+        var source = longest is null ? "" : $" (up to {Phrases.Count([longest.Value], "episode")} without training)";
+
+        // Without an election, the episode of the onset differs only by chance.
+        double[] costs =
+        [
+            .. from point in timed
+               where !point.Run.Scenario.RotatesLeaders && point.Counts.Any(run => run.LeaderChanges is not null)
+               select point.Counts.Average(run => run.Recovery?.OneOffSeconds ?? 0),
+        ];
+        var text = $"Times are those after the faults began{rotations}{source}.";
+        if (costs.Length == 0)
+        {
+            return text;
+        }
+
+        var range = string.Join(" to ", new[] { costs.Min(), costs.Max() }.Select(EstimateText.Seconds).Distinct());
+        return $"{text} Replacing the leader took {range} more, once.";
+    }
+
+    /// <summary>Says that a compromised site starts as the lasting leader; empty if none does.</summary>
+    public static string DescribeWorstCase(IEnumerable<ObservedPoint> points) => points.Any(StartsWithAttacker)
+        ? "A compromised site is the lasting leader at the start of every run, which is the worst case."
+        : string.Empty;
+
+    /// <remarks>On a network of the user's, the best connected site leads instead of the first.</remarks>
+    private static bool StartsWithAttacker(ObservedPoint point) =>
+        point.Attacks.MaliciousMecNodes > 0
+        && point.Attacks.Placement is not (AttackerPlacement.Random or AttackerPlacement.SpareServer)
+        && point.Run.Scenario is { ConsensusKey: not null, RotatesLeaders: false, SiteProtocol: not null }
+        && point.Scheme.Reads(ChainOptions.LeaderKey)
+        && point.Settings.World is { HasNetwork: false, Chain.LeaderNode: null };
+}

@@ -1,0 +1,37 @@
+namespace TwoLayerChainSim.Model.Consensus;
+
+/// <summary>The weights of votes with unequal stakes. A decision needs over two thirds of the stake.</summary>
+internal sealed class VoteWeights
+{
+    /// <summary>Keeps a share of exactly one or two thirds from exceeding that through a rounding error.</summary>
+    private const double Tolerance = 1e-12;
+
+    private readonly double[] _shares;
+
+    private VoteWeights(double[] stakes)
+    {
+        var total = stakes.Sum();
+        _shares = Array.ConvertAll(stakes, stake => stake / total);
+        int[] largestFirst = [.. Enumerable.Range(0, stakes.Length).OrderByDescending(GetShare)];
+        Quorum = Enumerable.Range(1, stakes.Length).First(count => IsQuorum(largestFirst.Take(count)));
+        Faults = Enumerable.Range(1, stakes.Length).First(count => !AreTolerated(largestFirst.Take(count))) - 1;
+    }
+
+    /// <summary>The fewest members that can form a quorum.</summary>
+    public int Quorum { get; }
+
+    /// <summary>The number of faulty members that is tolerated even if they have the largest stakes.</summary>
+    public int Faults { get; }
+
+    /// <param name="stakes">The stakes by replica index.</param>
+    /// <returns>Null if each member has one vote.</returns>
+    public static VoteWeights? Find(CommitteeProtocol protocol, IEnumerable<double> stakes) =>
+        protocol.WeighsStake && stakes.Distinct().Skip(1).Any() ? new([.. stakes]) : null;
+
+    public double GetShare(int replica) => _shares[replica];
+
+    public bool IsQuorum(IEnumerable<int> replicas) => replicas.Sum(GetShare) > (2.0 / 3) + Tolerance;
+
+    /// <summary>Returns whether all of these replicas may be faulty, because the others form a quorum.</summary>
+    public bool AreTolerated(IEnumerable<int> replicas) => replicas.Sum(GetShare) < (1.0 / 3) - Tolerance;
+}
