@@ -121,8 +121,12 @@ internal static class FaultTimeline
             return (table, "The stop comes after the episodes of the table.");
         }
 
+        var lasting = point.Counts.Average(run => run.Recovery?.Seconds);
+        var remark = lasting is null
+            ? DescribeLongest(phases)
+            : $" In the long run, one takes {EstimateText.Seconds(lasting.Value)}.";
         return (table, stalled.Length == 0
-            ? $"No episode stalls under {acting}{DescribeSlowdown(phases)}.{DescribeLongest(phases)}"
+            ? $"No episode stalls under {acting}{DescribeSlowdown(phases, lasting)}.{remark}"
             : $"{subject} stalls in {episodes} {Phrases.JoinFirst(stalled.Select(FormatNumbers))}{runs}{recovery}.");
     }
 
@@ -143,10 +147,11 @@ internal static class FaultTimeline
     }
 
     /// <summary>Returns a clause if the episodes with faults take much longer than those without.</summary>
-    private static string DescribeSlowdown(List<List<Episode>> phases)
+    /// <param name="lasting">The seconds of an episode after the recovery from lasting faults, if known.</param>
+    private static string DescribeSlowdown(List<List<Episode>> phases, double? lasting)
     {
         var seconds = phases.SelectMany(phase => phase).ToLookup(one => one.Faults.Length > 0, one => one.Seconds);
-        var ratio = seconds.Count == 2 ? seconds[true].Average() / seconds[false].Average() : 1;
+        var ratio = seconds.Count == 2 ? (lasting ?? seconds[true].Average()) / seconds[false].Average() : 1;
         return ratio >= RatioText.MinFactor ? $", but episodes take {RatioText.FormatFactor(ratio)} as long" : "";
     }
 

@@ -28,6 +28,7 @@ internal static class ReproductionCatalog
         new Deployments.BftSmartAws(),
         new Deployments.HotStuffPaper(),
         new Deployments.HotStuffRust(),
+        new Deployments.TransactionLatencies(),
         new Deployments.DagLatencies(),
         new Deployments.FabricBlockCutter(),
         new Deployments.ContractTestbed(),

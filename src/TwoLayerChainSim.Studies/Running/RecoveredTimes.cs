@@ -76,6 +76,6 @@ internal sealed class RecoveredTimes(PlannedRun planned, int onset, int rotation
         var oneOff = planned.Scenario.RotatesLeaders ? 0 : delays.Max(mean => reports
             .Where(report => report.Episode == onset && $"{report.Task}" == mean.Task)
             .Max(report => (double?)report.Delay.Total.TotalSeconds) - mean.Value);
-        _recovery = new(timed, isOwn, Math.Max(0, oneOff ?? 0));
+        _recovery = new(timed, isOwn, delays.Max(mean => mean.Value) ?? 0, Math.Max(0, oneOff ?? 0));
     }
 }

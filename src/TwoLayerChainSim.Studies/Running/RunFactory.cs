@@ -55,10 +55,8 @@ internal sealed class RunFactory(
     };
 
     /// <summary>The factory of the same runs without training, or this one if they cannot do without.</summary>
-    internal RunFactory WithoutTraining => field ??=
-        scenario.Trains && scenario.With(TrainingNeed.Off).Scenario is { } untrained
-            ? new(untrained, data: null, calendar, programs: programs)
-            : this;
+    internal RunFactory WithoutTraining => field ??= scenario.Trains
+        && scenario.With(TrainingNeed.Off).Scenario is { } off ? new(off, null, calendar, programs: programs) : this;
 
     /// <summary>The warnings and notes about the input files.</summary>
     internal IEnumerable<ScenarioDiagnostic> FileWarnings => TraceFile.Warnings(scenario, _world)

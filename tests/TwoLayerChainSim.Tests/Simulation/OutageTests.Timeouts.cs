@@ -138,10 +138,10 @@ public sealed partial class OutageTests
 
     [Theory]
     [InlineData("hotstuff-chained", "first", new[] { 1, 1, 1 })]
-    [InlineData("hotstuff-two-chain", "first", new[] { 1, 1, 1 })]
+    [InlineData("hotstuff-two-chain", "first", new[] { 2, 2, 2 })]
     [InlineData("hotstuff-chained", "elected", new[] { 1, 0, 0 })]
-    [InlineData("hotstuff-two-chain", "elected", new[] { 1, 0, 0 })]
-    public void A_dead_member_costs_a_chained_protocol_one_timeout(string protocol, string leader, int[] expected) =>
+    [InlineData("hotstuff-two-chain", "elected", new[] { 2, 0, 0 })]
+    public void A_dead_member_costs_a_chained_protocol_its_timeouts(string protocol, string leader, int[] expected) =>
         Assert.All([1, 2], site =>
         {
             var run = Run(

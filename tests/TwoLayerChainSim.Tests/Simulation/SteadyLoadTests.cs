@@ -85,12 +85,12 @@ public class SteadyLoadTests
 
     [Theory]
     [InlineData("gmuc.consensus=raft", 0, 1)]
-    [InlineData("gmuc.consensus=pbft", 0, 7)]
+    [InlineData("gmuc.consensus=pbft", 0, 1)]
     [InlineData("gmuc.consensus=pbft", 100, 1)]
     [InlineData("gmuc.consensus=pbft consensus.leader=by-protocol", 0, 1)]
     [InlineData("gmuc.consensus=ibft", 100, 7)]
     [InlineData("gmuc.consensus=raft consensus.leader=turns", 100, 7)]
-    public void The_protocol_and_the_load_decide_whether_leaders_stay(string question, double load, int leaders) =>
+    public void The_protocol_decides_whether_leaders_stay(string question, double load, int leaders) =>
         Assert.Equal(leaders, ListProposers(Run($"{question} episodes=7", load)).Distinct().Count());
 
     [Theory]

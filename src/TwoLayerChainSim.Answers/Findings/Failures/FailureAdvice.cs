@@ -36,7 +36,14 @@ internal static class FailureAdvice
 
         if (broken.SelectMany(point => point.ListBrokenVotes()).MaxBy(vote => vote.Faulty) is { } worst)
         {
-            yield return new Caveat(CaveatKind.Tolerance, SuggestCommittee(worst, ValidatorText.NameMember(broken)));
+            var member = ValidatorText.NameMember(broken);
+            var hasStakes =
+                broken.Any(point => point.Settings.World.Chain.WeighVotes(worst.Protocol, worst.Members) is not null);
+            yield return new Caveat(
+                CaveatKind.Tolerance,
+                hasStakes
+                    ? $"Votes weigh by stake, and the faulty {member}s hold a third or more (consensus.stake-skew)."
+                    : SuggestCommittee(worst, member));
         }
     }
 

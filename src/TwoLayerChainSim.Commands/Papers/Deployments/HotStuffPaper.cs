@@ -4,11 +4,11 @@ using TwoLayerChainSim.Model.World;
 namespace TwoLayerChainSim.Commands.Papers.Deployments;
 
 /// <summary>
-/// A comparison of simulated HotStuff with the latencies that its paper measured in one AWS data centre, with and
-/// without an added delay of 10 ms per link.
+/// A comparison of simulated HotStuff with the latencies that its paper measured in one AWS data centre, with an added
+/// delay of 10 ms per link.
 /// </summary>
 /// <remarks>
-/// A row is one measurement of the paper: a number of replicas in one of the two networks. Each row is first simulated
+/// A row is one measurement of the paper for a number of replicas. Each row is first simulated
 /// with link delays alone. A processing time per message and a constant overhead are then fitted to two rows and used
 /// to predict the others.
 /// </remarks>
@@ -19,7 +19,6 @@ internal sealed class HotStuffPaper() : Reproduction(
     private const int TransactionsPerBlock = 400;
     private const int DigestBits = 256;
     private const double DelayedLinkMs = 10;
-    private const double LanLinkMs = 0.5;
 
     /// <summary>
     /// Measurements with the added delay: latency in ms and rate in thousands of transactions per second. The first and
@@ -28,69 +27,60 @@ internal sealed class HotStuffPaper() : Reproduction(
     private static readonly (int Replicas, double Latency, double Rate)[] DelayedRows =
         [(4, 84.178, 19.1744), (16, 86.6358, 18.6174), (128, 106.0368, 15.1144)];
 
-    /// <summary>Measurements without the added delay, with transactions of 1024 B.</summary>
-    private static readonly (int Replicas, double Latency, double Rate)[] LanRows =
-        [(4, 19.3638, 114.8328), (16, 19.7376, 120.1536), (128, 108.2954, 22.067)];
-
     public override ReproductionResult Run(ReproductionSettings settings)
     {
         // Returns the client's latency: the time until the last replica decides, plus one link delay for the reply.
         // In the paper's experiment the request has no added delay.
-        double SimulateMs(int replicas, double linkMs, double processingMicroseconds)
+        double SimulateMs(int replicas, double processingMicroseconds)
         {
-            var deployment = new Deployment(ConsensusCatalog.HotStuff, replicas, CreateNetwork(replicas, linkMs))
+            var deployment = new Deployment(ConsensusCatalog.HotStuff, replicas, CreateNetwork(replicas))
             {
                 ProcessingMicroseconds = processingMicroseconds,
                 BlockBits = TransactionsPerBlock * DigestBits,
                 Port = PortSharing.Shared,
             };
             var decisionTimes = deployment.Decide(settings.Streams(replication: 0));
-            return (decisionTimes.Last.TotalSeconds * 1e3) + linkMs;
+            return (decisionTimes.Last.TotalSeconds * 1e3) + DelayedLinkMs;
         }
 
         // Fit the processing time, between 0 and 1000 µs, so that the latency grows from 4 to 128 replicas as measured.
         // Then choose the constant overhead so that the latency of 4 replicas matches.
         var (first, last) = (DelayedRows[0], DelayedRows[^1]);
         double SimulateGrowthMs(double processingMicroseconds) =>
-            SimulateMs(last.Replicas, DelayedLinkMs, processingMicroseconds)
-            - SimulateMs(first.Replicas, DelayedLinkMs, processingMicroseconds);
+            SimulateMs(last.Replicas, processingMicroseconds)
+            - SimulateMs(first.Replicas, processingMicroseconds);
         var fittedMicroseconds = Deployment.Fit(SimulateGrowthMs, last.Latency - first.Latency, most: 1e3);
-        var overheadMs = first.Latency - SimulateMs(first.Replicas, DelayedLinkMs, fittedMicroseconds);
-        double PredictMs(int replicas, double linkMs) => SimulateMs(replicas, linkMs, fittedMicroseconds) + overheadMs;
+        var overheadMs = first.Latency - SimulateMs(first.Replicas, fittedMicroseconds);
+        double PredictMs(int replicas) => SimulateMs(replicas, fittedMicroseconds) + overheadMs;
 
-        MeasuredTime Compare(string network, double linkMs, (int Replicas, double Latency, double Rate) row)
+        MeasuredTime Compare((int Replicas, double Latency, double Rate) row)
         {
             List<(string, double)> simulated =
-                [(MeasuredTime.LinksOnly, SimulateMs(row.Replicas, linkMs, processingMicroseconds: 0))];
+                [(MeasuredTime.LinksOnly, SimulateMs(row.Replicas, processingMicroseconds: 0))];
             var isUsedForFit = row == first || row == last;
             if (!isUsedForFit)
             {
-                simulated.Add((MeasuredTime.Predicted, PredictMs(row.Replicas, linkMs)));
+                simulated.Add((MeasuredTime.Predicted, PredictMs(row.Replicas)));
             }
 
             return new MeasuredTime(
-                $"{row.Replicas}, {network}", $"{row.Replicas} replicas, {network}", row.Latency, simulated);
+                $"{row.Replicas}, 10 ms", $"{row.Replicas} replicas, 10 ms", row.Latency, simulated);
         }
 
         int[] otherSizes = [8, 32, 64];
-        var others = otherSizes.Select(replicas => $"{replicas} {Judge.Text(PredictMs(replicas, DelayedLinkMs))} ms");
+        var others = otherSizes.Select(replicas => $"{replicas} {Judge.Text(PredictMs(replicas))} ms");
         return MeasuredTime.CreateResult(
             Id, source: "PODC 2019",
-            [
-                .. DelayedRows.Select(row => Compare("10 ms", DelayedLinkMs, row)),
-                .. LanRows.Select(row => Compare("LAN", LanLinkMs, row)),
-            ],
-            "Every link has 10 ms, or 0.5 in the LAN.",
+            [.. DelayedRows.Select(Compare)],
+            "Every link has 10 ms. The paper's rows without that delay are left out: their clients saturate the "
+                + "system, so the latency is only the number of open requests divided by the throughput.",
             $"Fitted to 4 and 128 replicas with 10 ms alone: {Judge.Text(fittedMicroseconds)} µs to process a "
                 + $"message, and {Judge.Text(overheadMs)} ms in every row (client, batching).",
             $"Predicted with 10 ms for other numbers of replicas: {string.Join(", ", others)}.",
             "Blocks carry digests of 32 B: to send the transactions themselves to 127 others, the leader would have "
                 + "needed 2.9 GB/s; it had 1.2.",
-            // Latency × rate is the number of transactions in flight; a batch (block) has 400. With 10 ms links that
-            // gives four blocks, which is HotStuff's pipeline. The LAN has about six, so blocks also queue there.
-            $"Latency times rate is {FormatInFlight(DelayedRows)} transactions with 10 ms, that is four batches in "
-                + $"flight, and {FormatInFlight(LanRows)} in the LAN, about six: there, blocks wait for each other at "
-                + "busy replicas. The simulator decides one block at a time, so it gives a lower bound.");
+            $"Latency times rate is {FormatInFlight(DelayedRows)} transactions, which is HotStuff's pipeline of "
+                + "four batches.");
     }
 
     /// <summary>Formats the range of the number of transactions in flight, by Little's law.</summary>
@@ -99,10 +89,10 @@ internal sealed class HotStuffPaper() : Reproduction(
             + $"{Judge.Text(rows.Max(row => row.Latency * row.Rate))}";
 
     /// <summary>Creates a full mesh with a constant delay and the paper's link rate, 1.2 GB/s (9.6 Gbit/s).</summary>
-    private static BackboneGraph CreateNetwork(int replicas, double linkMs)
+    private static BackboneGraph CreateNetwork(int replicas)
     {
         var millisecond = SimDuration.FromMilliseconds(1);
-        var constantDelay = new DelayDistribution(new NormalDistribution(linkMs, sigma: 0), Unit: millisecond);
+        var constantDelay = new DelayDistribution(new NormalDistribution(DelayedLinkMs, sigma: 0), Unit: millisecond);
         return BackboneGraph.FullMesh(
             replicas, new BackboneOptions { RateBitsPerSecond = 9.6e9, Delay = constantDelay });
     }

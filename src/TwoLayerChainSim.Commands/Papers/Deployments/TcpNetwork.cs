@@ -20,7 +20,7 @@ internal sealed record TcpNetwork(
         radio: {access-mean: 0 ms, access-deviation: 0 ms}
         learning: {mode: timing-only, operations: 1}
         aggregation: {at-edge: true, check: none}
-        consensus: {store: 0 ms}
+        consensus: {store: 0 ms, leader: turns}
         """;
 
     public static TcpNetwork[] ReadAll() => BuiltInFile.ReadJson<TcpNetwork[]>(File);

@@ -15,7 +15,8 @@ internal sealed record LeaderFailure(ImmutableArray<int> Sites, string? Successo
         from chain in ListDistinctChains(world)
         where chain.Nodes.Length > 1 && IsLeaderSpecial(world, chain)
         let others = chain.Nodes.Remove(chain.Leader).Select(world.BackboneNode).Order().ToArray()
-        let worst = LeaderChoice.Rank(world, others, ConsensusCatalog.FindCommittee(chain.Protocol).Quorum(chain.Nodes.Length)).Last()
+        let quorum = ConsensusCatalog.FindCommittee(chain.Protocol).Quorum(chain.Nodes.Length)
+        let worst = LeaderChoice.Rank(world, others, quorum).Last()
         let canName = chain.Leaders.Order == LeaderOrder.Elected
             && world.Options is { HasNetwork: true, MayHaveFaultySites: false }
         select new LeaderFailure(ListLeaders(chain), canName ? world.Topology.Backbone.Names[worst] : null);

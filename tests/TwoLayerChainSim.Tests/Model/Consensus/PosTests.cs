@@ -17,6 +17,9 @@ public class PosTests
     private static readonly double[] Equal = [1, 1, 1, 1, 1];
     private static readonly double[] Unequal = [8, 4, 2, 1, 1];
 
+    /// <summary>Stakes of which any one may be missing.</summary>
+    private static readonly double[] Mild = [5, 4, 3, 2, 2];
+
     [Theory]
     [InlineData(0, 0)]
     [InlineData(0, 1)]
@@ -66,7 +69,8 @@ public class PosTests
     [Fact]
     public void With_constant_delays_every_replica_decides_after_three_hops_with_the_messages_of_ibft()
     {
-        var run = new StakedCommittee("pos", Unequal);
+        var run = new StakedCommittee("pos", Equal);
+
         Assert.Equal(Enumerable.Repeat<double?>(3, 5), run.Hops);
         Assert.Equal((2 * 5 * 4) + 4, run.Run.Outcome.Messages);
         Assert.Equal(
@@ -79,22 +83,30 @@ public class PosTests
     [InlineData(3)]
     public void A_silent_proposer_is_replaced_by_the_next_one_that_is_drawn(ulong seed)
     {
-        var settings = Settings(Unequal, 0) with { Seed = seed };
+        var settings = Settings(Mild, 0) with { Seed = seed };
         var silent = Pos.DrawProposer(settings, 0, 0);
         var view = Enumerable.Range(1, 100).First(view => Pos.DrawProposer(settings, 0, view) != silent);
-        var run = new StakedCommittee("pos", Unequal, seed: seed, silent: silent);
+        var run = new StakedCommittee("pos", Mild, seed: seed, silent: silent);
         Assert.Equal((ConsensusStatus.Decided, view), (run.Run.Outcome.Status, run.Run.Outcome.Decisions[0].View));
         Assert.Equal(((0, view), Pos.DrawProposer(settings, 0, view)), run.Proposers.Last());
     }
 
-    [Fact]
-    public void One_validator_has_one_vote_whatever_its_stake()
+    [Theory]
+    [InlineData(0, false)]
+    [InlineData(1, true)]
+    [InlineData(4, true)]
+    public void A_decision_needs_over_two_thirds_of_the_stake(int silent, bool isDecided)
     {
-        // The validator with half of all stake is silent, but the other four of five are a quorum.
-        var run = new StakedCommittee("pos", [8, 4, 2, 1, 1], silent: 0);
-        Assert.Equal(ConsensusStatus.Decided, run.Run.Outcome.Status);
-        Assert.Equal([1, 2, 3, 4], run.Run.Outcome.Decisions[0].VoteCertificate.Signers.AsEnumerable());
+        var outcome = new StakedCommittee("pos", Unequal, silent: silent).Run.Outcome;
+
+        Assert.Equal(isDecided, outcome.Status == ConsensusStatus.Decided);
+        Assert.All(outcome.Decisions, decision => Assert.InRange(
+            decision.VoteCertificate.Signers.Sum(signer => Unequal[signer]), 11, 16));
     }
+
+    [Fact]
+    public void Exactly_two_thirds_of_the_stake_decide_nothing() =>
+        Assert.Empty(new StakedCommittee("pos", [2, 1, 1, 1, 1], silent: 0).Run.Outcome.Decisions);
 
     private static ReplicaSettings Settings(double[] stakes, int firstLeader) =>
         new ReplicaProbe(0, replicas: 5).Settings with { Stakes = [.. stakes], FirstLeader = firstLeader };
