@@ -53,6 +53,11 @@ internal static class FaultTimeline
             return "it begins after the last episode has ended; add episodes, or start it earlier";
         }
 
+        if (fault.PartitionsSites)
+        {
+            return "it separates no sites that exchange messages; choose only some sites of a shard";
+        }
+
         if (!fault.Kind.LastsEpisodes)
         {
             return "it acts on votes, and met no voter or message to disturb";

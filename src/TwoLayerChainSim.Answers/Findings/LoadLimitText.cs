@@ -32,6 +32,8 @@ internal static class LoadLimitText
             .MaxBy(same => same.Count())?.First();
         return typical?.Bottleneck switch
         {
+            ChainLimit.Checking when world.Transactions.IsUneven(world.Shards) =>
+                $"The limit is checking in the busiest shard; spread its load, or lower {LoadAssumptions.CostKey}.",
             ChainLimit.Checking => $"The limit is checking; try more shards or a lower {LoadAssumptions.CostKey}.",
             ChainLimit.LeadersLink when typical.FullLink is { } link =>
                 $"The limit is the link {link}; try a faster one.",

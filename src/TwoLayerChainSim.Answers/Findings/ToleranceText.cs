@@ -62,7 +62,7 @@ internal static class ToleranceText
         }
 
         var ofNodes = !committee.Members.Contains(FaultTarget.Devices);
-        var listed = BackboneFile.ListFaults(point.Run.Scenario);
+        var listed = BackboneFile.ListFaults(point.Run.Scenario).Select(fault => SelectCutOff(fault, world.MecNodes));
         FaultSpec[] faults = [.. listed.Where(fault => Hits(fault, committee.Layer, ofNodes))];
         var maliciousNodes = ofNodes ? CountMaliciousValidators(point) : 0;
         var victims = CountVictims(faults, members, ofNodes ? ValidatorText.FindValidators(point.Settings) : _ => true);
@@ -210,11 +210,30 @@ internal static class ToleranceText
         return risk >= NegligibleRisk ? (risk, text) : null;
     }
 
+    /// <summary>Returns a partition of sites with its smaller side as the victims; other faults stay.</summary>
+    private static FaultSpec SelectCutOff(FaultSpec fault, int sites)
+    {
+        if (!fault.PartitionsSites)
+        {
+            return fault;
+        }
+
+        var chosen = fault.Select;
+        ImmutableArray<int> others = [.. Enumerable.Range(0, sites).Except(chosen.Nodes)];
+        var smallerSide = new FaultSelection
+        {
+            Count = Math.Clamp(sites - chosen.Count, 0, chosen.Count),
+            Fraction = Math.Min(chosen.Fraction, 1 - chosen.Fraction),
+            Nodes = others.Length < chosen.Nodes.Length ? others : chosen.Nodes,
+        };
+        return fault with { Select = smallerSide };
+    }
+
     private static bool Hits(FaultSpec fault, ChainLayers layer, bool ofNodes) =>
         fault.Layers.HasFlag(layer) && fault.On switch
         {
             FaultTarget.MecNodes => ofNodes,
-            FaultTarget.Devices => !ofNodes && !fault.Kind.LastsEpisodes,
+            FaultTarget.Devices => !ofNodes && !fault.Kind.LastsEpisodes && !fault.PartitionsDevices,
             FaultTarget.Validators or FaultTarget.BestReputed or FaultTarget.Leaders => true,
             _ => false,
         };

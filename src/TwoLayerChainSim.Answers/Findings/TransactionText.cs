@@ -41,9 +41,10 @@ internal static class TransactionText
         var size = Phrases.FormatRange(worlds.Select(world => world.Transactions.SizeBits / 8.0), "0.#");
         var text = $"Checking a transaction of {size} B takes {cost} ({source}{LoadAssumptions.CostKey}).{blocks}"
             + DescribeRelays(worlds) + DescribeIdleWorkers(loaded);
+        var brief = $"Checking a transaction takes {cost}.{DescribeBusiestShard(worlds)}";
         var hasFaults = worlds.Any(world => world.Faults.Faults.Any(fault => !fault.IsNothing));
         var warmUp = hasFaults ? " Times are measured after the last start or end of a fault." : string.Empty;
-        return [new(Id, Importance.Setup, text + warmUp) { Brief = $"Checking a transaction takes {cost}." }];
+        return [new(Id, Importance.Setup, text + warmUp) { Brief = brief }];
     }
 
     /// <summary>Gives the rate and the latency of a total load that some runs carried; otherwise empty.</summary>
@@ -163,8 +164,32 @@ internal static class TransactionText
             return string.Empty;
         }
 
-        return $" Shards get equal loads, and {Phrases.FormatRange(percentages, "0")} % cross shards "
-            + $"({LoadAssumptions.CrossShardKey}).";
+        var crossing = $"{Phrases.FormatRange(percentages, "0")} % cross shards ({LoadAssumptions.CrossShardKey})";
+        var busiest = DescribeBusiestShard(worlds);
+        return busiest.Length == 0 ? $" Shards get equal loads, and {crossing}." : $" About {crossing}.{busiest}";
+    }
+
+    /// <summary>Says how uneven a load is; empty for an even one.</summary>
+    private static string DescribeBusiestShard(WorldOptions[] worlds)
+    {
+        WorldOptions[] uneven = [.. worlds.Where(world => world.Transactions.IsUneven(world.Shards))];
+        if (uneven.Length == 0)
+        {
+            return string.Empty;
+        }
+
+        var peaks = uneven.Select(world => world.Transactions.GetPeakWeight(world.Shards));
+        double[] limitedPercentages =
+        [
+            .. from world in uneven
+               let share = world.Transactions.GetCrossShare(world.Shards)
+               where share < world.Transactions.CrossShard
+               select 100 * share,
+        ];
+        var limit = limitedPercentages.Length > 0
+            ? $", so only {Phrases.FormatRange(limitedPercentages, "0")} % can cross shards"
+            : string.Empty;
+        return $" The busiest shard has {Phrases.FormatRange(peaks, "0.##")} times the mean load{limit}.";
     }
 
     private static string DescribeIdleWorkers(ResolvedScenario[] scenarios) =>

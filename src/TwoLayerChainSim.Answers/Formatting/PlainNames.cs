@@ -36,6 +36,7 @@ internal static class PlainNames
         ["transactions"] = "transactions per second",
         ["transactions.total"] = "transactions per second",
         ["transactions.cross-shard"] = "cross-shard share",
+        ["transactions.hot-share"] = "hot share",
         ["reputation_honest"] = "reputation of honest devices",
         ["reputation_malicious"] = "reputation of attackers",
         ["excluded_honest"] = "share of honest devices excluded",

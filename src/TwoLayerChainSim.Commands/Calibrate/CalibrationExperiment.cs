@@ -50,9 +50,15 @@ internal sealed class CalibrationExperiment(ResolvedScenario scenario, MeasuredF
 
         // With wide steps, a default key that is unrelated to the errors could absorb them with an absurd value.
         _constants = areNamed ? fit.RetryWithWideSteps(_candidates, first) : first;
-        if (!areNamed && FitConstant.LacksSaturatedRow(Scenario, file))
+        var lacksCost = !areNamed && !file.Keys.Contains(LoadAssumptions.CostKey)
+            && _candidates.All(constant => constant.Key.Path != LoadAssumptions.CostKey);
+        if (lacksCost && FitConstant.LacksSaturatedRow(Scenario, file))
         {
             fit.Remarks.Add($"To fit {LoadAssumptions.CostKey}, fit a row whose load exceeds what the chain commits.");
+        }
+        else if (lacksCost && FitConstant.LacksSecondLoad(Scenario, file))
+        {
+            fit.Remarks.Add($"To fit {LoadAssumptions.CostKey}, fit rows with at least two different loads.");
         }
 
         _fitRemarks = [.. fit.Remarks];

@@ -50,8 +50,8 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
 
     /// <summary>Fits the candidate constants that the rows can distinguish, and returns them.</summary>
     /// <param name="areNamed">
-    /// Whether the user chose the candidates; if not, those for gas and the two others with the largest effect are
-    /// fitted.
+    /// Whether the user chose the candidates; if not, the preferred ones, those for gas and the two others with the
+    /// largest effect are fitted.
     /// </param>
     public ImmutableArray<FitConstant> Run(ImmutableArray<FitConstant> candidates, bool areNamed)
     {
@@ -123,7 +123,9 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
             candidates.Select((constant, index) => (Constant: constant, Effect: ComputeEffect(candidates, index)));
         var chosen = ImmutableArray<FitConstant>.Empty;
         var basis = new List<Vector<double>>();
-        var ordered = areNamed ? effects : effects.OrderByDescending(candidate => candidate.Effect.L2Norm());
+        var byEffect =
+            effects.OrderByDescending(candidate => (candidate.Constant.IsPreferred, candidate.Effect.L2Norm()));
+        var ordered = areNamed ? effects : byEffect;
         foreach (var (constant, effect) in ordered)
         {
             // Subtract the projections on the basis. The rest is the part that no chosen constant can imitate.
@@ -140,7 +142,7 @@ internal sealed class ConstantFit(Func<ImmutableArray<FitConstant>, double[]> er
                 var chosenKeys = string.Join(" and ", chosen.Select(other => other.Key.Path));
                 Remarks.Add($"{notFitted}: the fitted rows cannot tell it apart from {chosenKeys}.");
             }
-            else if (areNamed || constant.IsGas || chosen.Count(other => !other.IsGas) < 2)
+            else if (areNamed || constant.IsGas || chosen.Count(other => !other.IsGas && !other.IsPreferred) < 2)
             {
                 chosen = chosen.Add(constant);
                 basis.Add(ownEffect.Normalize(p: 2));

@@ -30,6 +30,9 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
     /// <summary>The factor by which a wide <see cref="Step"/> changes the value; null for the usual step.</summary>
     public double? WideFactor { get; init; }
 
+    /// <summary>True if the rows were measured to show this constant, so that no other may take its place.</summary>
+    public bool IsPreferred { get; init; }
+
     public bool IsGas => Key.Path is UpdateGas or RoundGas;
 
     /// <summary>
@@ -86,7 +89,8 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
     /// <summary>
     /// Returns the constants that the user named, or else the default keys. A default key is left out if the
     /// measurements file has a column for it, because each row then gives that key its own value. The keys for
-    /// gas are left out unless a fitted row measures gas. Throughputs fit only the cost of a transaction.
+    /// gas are left out unless a fitted row measures gas. Throughputs fit only the cost of a transaction,
+    /// which other rows also fit if they vary the load.
     /// </summary>
     /// <exception cref="InputException">A key cannot be fitted.</exception>
     public static ImmutableArray<FitConstant> Candidates(
@@ -98,17 +102,24 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
         }
 
         var fitted = file.Rows.Where(row => row.IsFitted);
-        var cost = GuessCost(scenario, fitted);
-        return
-        [
-            .. from key in DefaultKeys.Select(entry => entry.Key).Except(file.Keys)
-               let constant = Create(scenario, file, key)
-               let isCost = key == LoadAssumptions.CostKey
-               where isCost
-                   ? cost is not null
-                   : fitted.Any(row => constant.IsGas ? row.Metric.Name == "gas" : !IsThroughput(row))
-               select isCost ? constant.WithValue(cost!.Value) : constant,
-        ];
+        var saturatingCost = GuessCost(scenario, fitted);
+        var variesLoad = VariesLoad(scenario, fitted);
+        var candidates = ImmutableArray.CreateBuilder<FitConstant>();
+        foreach (var key in DefaultKeys.Select(entry => entry.Key).Except(file.Keys))
+        {
+            var constant = Create(scenario, file, key);
+            var isCost = key == LoadAssumptions.CostKey;
+            if (isCost && (saturatingCost is not null || variesLoad))
+            {
+                candidates.Add(constant.WithValue(saturatingCost ?? constant.Value) with { IsPreferred = variesLoad });
+            }
+            else if (!isCost && fitted.Any(row => constant.IsGas ? row.Metric.Name == "gas" : !IsThroughput(row)))
+            {
+                candidates.Add(constant);
+            }
+        }
+
+        return candidates.ToImmutable();
     }
 
     /// <summary>
@@ -144,6 +155,10 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
         file.Rows.Any(row => row.IsFitted && IsThroughput(row))
         && GuessCost(scenario, file.Rows.Where(row => row.IsFitted)) is null;
 
+    /// <summary>Returns true if the rows vary the load, but the fitted ones do not.</summary>
+    public static bool LacksSecondLoad(ResolvedScenario scenario, MeasuredFile file) =>
+        VariesLoad(scenario, file.Rows) && !VariesLoad(scenario, file.Rows.Where(row => row.IsFitted));
+
     /// <summary>Without marks, fits the other half of the rows if only that shows the chain's capacity.</summary>
     public static void IncludeSaturatedRow(ResolvedScenario scenario, MeasuredFile file)
     {
@@ -151,6 +166,19 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
         {
             file.SwapRoles();
         }
+    }
+
+    /// <summary>Returns true if the busiest chain's entries per second differ among rows other than rates.</summary>
+    private static bool VariesLoad(ResolvedScenario scenario, IEnumerable<MeasuredRow> rows)
+    {
+        var loads =
+            from row in rows
+            where !IsThroughput(row)
+            let world = (scenario.With(row.Keys).Scenario ?? scenario).Settings.World
+            let load = world.Transactions
+            select load.GetRatePerChain(world.Shards) * (1 + load.GetCrossShare(world.Shards))
+                * load.GetPeakWeight(world.Shards);
+        return loads.Distinct().Skip(1).Any();
     }
 
     private static bool IsThroughput(MeasuredRow row) =>
@@ -166,7 +194,7 @@ internal sealed record FitConstant(ScenarioKey Key, double Value, double Minimum
             let world = (scenario.With(row.Keys).Scenario ?? scenario).Settings.World
             let perChain = row.Value / (row.Metric == LoadMetrics.TransactionsCommitted ? world.Shards : 1)
             where perChain < SaturatedShare * world.Transactions.GetRatePerChain(world.Shards)
-            select (double?)world.Chain.Workers / perChain;
+            select (double?)world.Chain.Workers / (perChain * world.Transactions.GetPeakWeight(world.Shards));
         return costs.Min();
     }
 

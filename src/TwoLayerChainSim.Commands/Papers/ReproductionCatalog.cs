@@ -33,6 +33,7 @@ internal static class ReproductionCatalog
         new Deployments.ContractTestbed(),
         new Deployments.TcpBackhaul(),
         new Deployments.RaftPorts(),
+        new Deployments.BlockEmulatorRuns(),
         new Ns3.Lte(),
         new Ma2022.Fig2(),
         new Ma2022.Fig3(),

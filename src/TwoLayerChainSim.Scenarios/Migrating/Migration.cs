@@ -107,6 +107,7 @@ internal sealed partial class Migration
         }
 
         MoveToEdge();
+        KeepPartitionsOnValidators();
         KeepFormerDefaults(diagnostics);
         Array.ForEach(FormerDefaults.ListSearchedKeys(stored), Remove);
         ReportWriter(release, diagnostics);
@@ -114,6 +115,27 @@ internal sealed partial class Migration
 
     private void ReportWriter(string? release, DiagnosticList diagnostics) =>
         diagnostics.Add(new(Severity.Warning, _origin, Key: "", DescribeWriter(release, RemoveWords())));
+
+    /// <summary>Up to 0.11.0, a partition without the field "on" chose seats of committees.</summary>
+    private void KeepPartitionsOnValidators()
+    {
+        if (Find("faults") is ListNode faults)
+        {
+            Set("faults", faults with { Items = [.. faults.Items.Select(AddTarget)] });
+        }
+
+        static ScenarioNode AddTarget(ScenarioNode item)
+        {
+            if (item is not SectionNode fault || fault.Entries.Any(field => field.Key.Value == "on")
+                || !fault.Entries.Any(field => field is ({ Value: "kind" }, TextNode { Value: "partition" })))
+            {
+                return item;
+            }
+
+            TextNode Write(string word) => new(word, IsPlain: true, fault.Origin);
+            return fault with { Entries = [.. fault.Entries, (Write("on"), Write("validators"))] };
+        }
+    }
 
     /// <summary>Up to 0.11.0, a comparison without incentives ran in compare.edge in place of feng2022.</summary>
     private void MoveToEdge()

@@ -5,6 +5,8 @@ internal static class LoadAssumptions
 {
     public const string CostKey = "consensus.entry-processing";
     public const string CrossShardKey = "transactions.cross-shard";
+    public const string HotShareKey = "transactions.hot-share";
+    public const string WeightsKey = "transactions.shard-weights";
 
     /// <summary>The time per transaction that gives the published peak of Fabric 2.5, 2,947 per second.</summary>
     public const string FabricCost = "0.33 ms";

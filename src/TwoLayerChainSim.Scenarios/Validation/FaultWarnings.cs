@@ -62,8 +62,8 @@ internal static class FaultWarnings
     /// <summary>Returns whether a scheme contains any node or link that a fault targets.</summary>
     private static bool HasEffect(ResolvedScenario scenario, FaultSpec fault, SchemeEntry scheme)
     {
-        // A fault that lasts for whole episodes does not act through a committee, so it affects every scheme.
-        if (fault.Kind.LastsEpisodes)
+        // These faults do not act through a committee, so they affect every scheme.
+        if (fault.Kind.LastsEpisodes || fault.PartitionsSites || fault.PartitionsDevices)
         {
             return true;
         }

@@ -35,6 +35,7 @@ internal sealed class LoadRules(ResolvedScenario scenario, IReadOnlySet<string> 
             Demand(holds: false, Flag.Transactions.Key, problem, allowed);
         }
 
+        CheckWeights();
         if (world.Load.Tasks == 0 || HaveFailed(Tasks))
         {
             return;
@@ -69,6 +70,24 @@ internal sealed class LoadRules(ResolvedScenario scenario, IReadOnlySet<string> 
             var keyOfChainSize = world.Gmuc.Chains == ChainMembers.Area ? "gmuc.shards" : "gmuc.members";
             Warn(keyOfChainSize, $"chains of {world.ChainSize} MEC nodes tolerate no Byzantine one");
         }
+    }
+
+    private void CheckWeights()
+    {
+        const string Key = LoadAssumptions.WeightsKey, HotShare = LoadAssumptions.HotShareKey;
+        var (load, shards) = (Settings.World.Transactions, Settings.World.Shards);
+        var count = load.ShardWeights.Length;
+        if (load.Total == 0 || count == 0)
+        {
+            return;
+        }
+
+        Demand(load.HotShare == 0, Key, $"{HotShare} also divides the load", "only one of them", HotShare);
+        Demand(load.ShardWeights.Sum() > 0, Key, "no shard has a load", "at least one weight above 0");
+        Demand(
+            count == shards, Key, $"a run would not have {count} shard{(count == 1 ? "" : "s")}",
+            $"one weight per shard; use --shards {count}, or {HotShare}, which suits any number of shards",
+            "gmuc.shards");
     }
 
     /// <summary>Returns the reason why the chains cannot divide <c>transactions.total</c>; null if they can.</summary>

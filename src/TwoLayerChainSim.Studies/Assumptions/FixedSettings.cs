@@ -50,6 +50,7 @@ internal static class FixedSettings
             "backbone.file", "backbone.sites", "backbone.site-names", "backbone.cells-at-sites", LinkChanges.Key,
             ServerSite.Key, "backbone.largest-component", "backbone.missing-position", "backbone.regions",
             "backbone.round-trips", "backbone.transfer", "backbone.routes",
+            LoadAssumptions.HotShareKey, LoadAssumptions.WeightsKey,
             "devices.cpu-shares", "movement.trace-file", "movement.trace-offset", "learning.data",
             "learning.program-directory",
             "learning.data-directory", "learning.split", "learning.program", "learning.model", "learning.hidden-units",

@@ -24,7 +24,11 @@ public class DeclaredKeyTests
     public void Keys_that_a_scheme_does_not_declare_change_nothing(string scheme)
     {
         // An unknown client is refused by every scheme, and a total load by those without shards.
-        string[] refused = ["consensus.client", "transactions.total", "transactions.cross-shard"];
+        string[] refused =
+        [
+            "consensus.client", "transactions.total", "transactions.cross-shard", "transactions.hot-share",
+            "transactions.shard-weights",
+        ];
         string[] unread = [.. Keys.Except(refused).Where(key => !SchemeCatalog.Find(scheme).Reads(key))];
         var measured = new KeyContext(
             scheme, "environment=metro-5g", "network.mec-nodes=4", "aggregation.check=reference",

@@ -102,7 +102,7 @@ public class FaultHarmTests
     public void A_partition_by_time_heals_in_the_middle_of_a_decision()
     {
         // No side has a quorum in the first 60 s, so the first decision comes after them.
-        var run = Run("flchain", "{kind: partition, on: mec-nodes, count: 2, stop: 60 s}", "consensus.patience=0");
+        var run = Run("flchain", "{kind: partition, on: validators, count: 2, stop: 60 s}", "consensus.patience=0");
         Assert.InRange(run.First.EndedAt.TotalSeconds, 60, 200);
         Assert.Equal(0, run.First.Counts.Lost);
     }

@@ -128,6 +128,7 @@ internal static class KeyEffect
             KeyKind.Choice => key.Choices.Select(choice => choice.Name).Where(name => name != value.Text),
             KeyKind.ChoiceList => [$"[{value.Items[0]}]"],
             KeyKind.WholeList => ["[3]"],
+            KeyKind.NumberList when key.Path == "transactions.shard-weights" => ["[3, 1]"],
             KeyKind.NumberList => ["[0.3]"],
             KeyKind.TextList => ["[3, 10]"],
             KeyKind.Variants => ["{Slow: {backbone.rate: 1 Mbit/s}}"],

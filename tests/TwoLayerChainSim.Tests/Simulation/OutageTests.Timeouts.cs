@@ -109,7 +109,7 @@ public sealed partial class OutageTests
     }
 
     [Theory]
-    [InlineData("{kind: partition, nodes: [D]}")]
+    [InlineData("{kind: partition, on: validators, nodes: [3]}")]
     [InlineData("{kind: crash, on: mec-nodes, nodes: [D], layer: global}")]
     public void A_silenced_member_gets_no_block_faster_than_its_link_allows(string fault)
     {

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour.Links;
 using TwoLayerChainSim.Model.Schemes.Chains.Loads;
 using TwoLayerChainSim.Model.World;
 using TwoLayerChainSim.Model.World.Backbone;
@@ -106,7 +107,7 @@ internal sealed class FailureScreen
     private Estimate EstimateHarm(NetworkFailure failure)
     {
         var fault = new FaultSpec { Kind = LinkOutage.Entry };
-        var cuts = new LinkCuts(_topology, [(fault, failure.Links)]);
+        var cuts = new LinkCuts(_topology, [(fault, failure.Links)], SitePartitions.None);
         var sites = _topology.Cells.Select(cell => cell.Id).ToArray();
         if (_server is { } server)
         {

@@ -4,6 +4,7 @@ using TwoLayerChainSim.Answers.Formatting;
 using TwoLayerChainSim.Commands.Plan.Questions;
 using TwoLayerChainSim.Commands.Plan.Search;
 using TwoLayerChainSim.Model.Schemes.World.Transactions;
+using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Settings;
 using static TwoLayerChainSim.Answers.Findings.TransactionText;
 
@@ -50,6 +51,19 @@ internal sealed class LoadText(PlanStudy study, PlanState state)
             + $"transactions/s{DuringOutage}."
         : string.Empty;
 
+    /// <summary>Says from which number on more shards stop helping; empty without hot transactions.</summary>
+    public string DescribeHotShard()
+    {
+        var load = study.Scenario.Settings.World.Transactions;
+        if (load.Total == 0 || load.HotShare == 0)
+        {
+            return string.Empty;
+        }
+
+        var shards = Phrases.Count([ShardAxis.CountUseful(load)], "shard");
+        return $"Beyond {shards}, more add under {100 * ShardAxis.SmallGain:0} %, as the hot shard stays the limit.";
+    }
+
     public IEnumerable<StudyFinding> ListFindings()
     {
         var rows = state.Best is { } best ? [best] : state.Candidates.Where(row => row.Load is not null);
@@ -88,6 +102,11 @@ internal sealed class LoadText(PlanStudy study, PlanState state)
         if (!study.HasTotalLoad)
         {
             return string.Empty;
+        }
+
+        if (!study.Scenario.Settings.World.Transactions.ShardWeights.IsEmpty)
+        {
+            return $"To try other numbers of shards, replace the weights with {LoadAssumptions.HotShareKey}.";
         }
 
         var efficiency = FindRate(strongest)?.PerSecond / strongest.Load!.Bound ?? 1;

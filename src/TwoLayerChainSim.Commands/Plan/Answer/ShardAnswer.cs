@@ -22,6 +22,9 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
     private readonly SurveyDecision _survey = result.Survey;
     private readonly AssumptionEffect? _inPublicNetwork = result.InPublicNetwork;
 
+    private bool HasListedShards => PlanAssumptions.HasChosenAxes(Study.Scenario)
+        || (Study.HasTotalLoad && !Study.Scenario.Settings.World.Transactions.ShardWeights.IsEmpty);
+
     protected override ReportContent Build(Func<ImmutableArray<Figure>> drawCandidates)
     {
         var shards = new ShardTables(Study, _survey, State.Answer);
@@ -80,8 +83,9 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
         if (_survey.IsAllOverloaded)
         {
             var safe = _survey.Rows.Any(row => row.IsUnsafe) ? "safe " : string.Empty;
-            var listed = PlanAssumptions.HasChosenAxes(Study.Scenario) ? "listed " : string.Empty;
-            var limit = new LoadText(Study, State).DescribeLimit();
+            var listed = HasListedShards ? "listed " : string.Empty;
+            var load = new LoadText(Study, State);
+            var limit = $"{load.DescribeLimit()} {load.DescribeHotShard()}".Trim();
             return $"Every {safe}{listed}number of shards is overloaded. {limit}".TrimEnd();
         }
 
@@ -102,9 +106,10 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
     {
         var hasGap = best.Shards > ShardAxis.ListForLoad(Study.ScenarioOf(best)).FirstOrDefault()
             && _survey.Rows.All(row => row.Shards != best.Shards - 1);
-        var among = hasGap || PlanAssumptions.HasChosenAxes(Study.Scenario) ? " listed" : string.Empty;
+        var among = hasGap || HasListedShards ? " listed" : string.Empty;
         var load = TransactionText.FormatRate(Study.ScenarioOf(best).Settings.World.Transactions.Total);
-        return $"Use {Names(best)}: the smallest{among} safe number that carries {load} transactions/s.";
+        var advice = $"Use {Names(best)}: the smallest{among} safe number that carries {load} transactions/s.";
+        return $"{advice} {new LoadText(Study, State).DescribeHotShard()}".TrimEnd();
     }
 
     private string DescribeAdvice(PlanCandidate best)

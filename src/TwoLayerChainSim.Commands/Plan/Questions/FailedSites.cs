@@ -1,6 +1,7 @@
 using TwoLayerChainSim.Engine.Numerics;
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour.Links;
 using TwoLayerChainSim.Model.Schemes.World;
 
 namespace TwoLayerChainSim.Commands.Plan.Questions;
@@ -21,8 +22,18 @@ internal sealed record FailedSites(int[] Named, int Drawn)
                where fault.Layers.HasFlag(ChainLayers.Global)
                select FaultTargets.Resolve(fault, world.Topology).Select,
         ];
-        return new(
-            [.. victims.SelectMany(selection => selection.Nodes).Where(site => site < sites).Distinct()],
-            victims.Sum(selection => selection.Count + Rounding.Nearest(selection.Fraction * sites)));
+        var named = victims.SelectMany(selection => selection.Nodes).Where(site => site < sites);
+
+        // The larger side of a partition goes on.
+        var partitions = world.Faults.Cuts?.Partitions ?? SitePartitions.None;
+        var cutOff = Enumerable.Range(0, sites)
+            .Where(site => partitions.ListObstacles(site, server: null, IsLastingAndNamed).Length > 0);
+        var drawnCutOff = partitions.Faults.Where(fault => !fault.Ends).Select(fault => CountDrawn(fault.Select))
+            .Sum(chosen => Math.Min(chosen, sites - chosen));
+        return new([.. named.Union(cutOff)], victims.Sum(CountDrawn) + drawnCutOff);
+
+        int CountDrawn(FaultSelection selection) => selection.Count + Rounding.Nearest(selection.Fraction * sites);
+
+        static bool IsLastingAndNamed(FaultSpec fault) => fault is { Ends: false, Select.Nodes.IsEmpty: false };
     }
 }

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Commands.Plan.Search;
+using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.World.Transactions;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Settings;
@@ -10,6 +11,9 @@ internal static class ShardAxis
 {
     public const int MaxShards = 100;
 
+    /// <summary>The gain in capacity below which more shards count as no help.</summary>
+    public const double SmallGain = 0.1;
+
     private const int MaxWithoutGaps = 12;
 
     private static readonly int[] ShardCounts = [1, 2, 3, 4, 5, 6, 8, 12, 20, 50];
@@ -17,6 +21,12 @@ internal static class ShardAxis
     /// <summary>Returns the axis of a survey for which the user lists no numbers.</summary>
     public static string WriteDefault(ResolvedScenario draft, int sites)
     {
+        if (draft.Settings.World.Transactions is { Total: > 0, ShardWeights.IsEmpty: false } load)
+        {
+            // A list of weights says nothing about another number of shards.
+            return $"gmuc.shards={load.ShardWeights.Length}";
+        }
+
         var maxShards = CountMost(draft, sites);
         var counts = ShardCounts.Union(ListForLoad(draft));
         if (ListForLoad(draft).FirstOrDefault() is > 0 and var fewest)
@@ -64,9 +74,21 @@ internal static class ShardAxis
         }
 
         var needed = world.Transactions.Total / efficiency;
+        var listed = world.Transactions.ShardWeights.Length;
         return Enumerable.Range(1, MaxShards)
+            .Where(shards => listed == 0 || shards == listed)
             .Where(shards => CheckingBound.Compute(world, scenario[key].Value.Text, shards) > needed)
             .Take(3);
+    }
+
+    /// <summary>Returns the fewest shards that relieve the hot one nearly as well as the most shards do.</summary>
+    public static int CountUseful(TransactionOptions load)
+    {
+        double ComputeBusiestShare(int shards) =>
+            load.GetPeakWeight(shards) * (1 + load.GetCrossShare(shards)) / shards;
+
+        var least = ComputeBusiestShare(MaxShards);
+        return Enumerable.Range(1, MaxShards).First(shards => ComputeBusiestShare(shards) < (1 + SmallGain) * least);
     }
 
     /// <summary>Lists the numbers of shards of an axis that exceed an operator's sites.</summary>

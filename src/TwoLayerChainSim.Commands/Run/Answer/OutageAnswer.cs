@@ -55,7 +55,7 @@ internal sealed class OutageAnswer(ObservedPoint point)
 
     private static string DescribeSitesCutOff(OutageReport[] runs, FaultSpec[] outages)
     {
-        if (outages.All(fault => fault.Kind != LinkOutage.Entry))
+        if (!outages.Any(fault => fault.CutsBackhaul))
         {
             return string.Empty;
         }

@@ -29,6 +29,7 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     private readonly bool _slowsDevices = plan.Faults.Any(fault => fault.Kind == SlowDevice.Entry);
     private readonly bool _hasOutages = plan.Faults.Any(fault => fault.Kind == MecOutage.Entry);
 
+    private readonly bool _partitionsDevices = plan.Faults.Any(fault => fault.PartitionsDevices);
     private readonly Dictionary<int, int> _episodeByTask = [];
 
     /// <summary>For each episode on shared sites, the episodes that all tasks were in when it began.</summary>
@@ -37,8 +38,8 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     /// <summary>The outages of MEC nodes that a user's simulated process causes, in addition to the plan.</summary>
     internal UnplannedOutages UnplannedOutages { get; } = new();
 
-    /// <summary>The cut links; null if the plan has no fault <c>link-down</c>.</summary>
-    internal LinkCuts? Cuts { get; init; }
+    /// <summary>The cut links and the partitions of sites; null if the plan has neither.</summary>
+    internal LinkCuts? Cuts { get; set; }
 
     /// <summary>The last episode in which a fault of whole episodes, or a cut, may begin.</summary>
     internal int LastStart { get; set; } = int.MaxValue;
@@ -71,6 +72,16 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     public bool IsDown(int mec, int episode, SimTime start) =>
         IsDownWithoutOwnFault(mec, episode, start)
         || (_hasOutages && GetActiveFaults(MecOutage.Entry, mec, episode, start).Any());
+
+    /// <summary>Returns true if nothing but a one-way partition keeps a site out, so that it misses no block.</summary>
+    internal bool OnlyReceives(int mec, int episode, SimTime time) =>
+        Cuts is not null && Cuts.OnlyReceives(mec, episode, time)
+        && !UnplannedOutages.IsDown(mec, time) && !GetActiveFaults(MecOutage.Entry, mec, episode, time).Any();
+
+    /// <summary>Returns true if a partition keeps a device out of an episode.</summary>
+    internal bool IsDeviceCutOff(int device, int episode, SimTime start) => _partitionsDevices
+        && plan.Faults.Where((fault, i) => fault.PartitionsDevices && _victimFlags[i][device])
+            .Any(fault => CoversEpisode(fault, episode, start));
 
     /// <summary>Notes a task's new episode. An outage in episodes lasts while any task is in one of them.</summary>
     internal void BeginEpisode(int task, int episode, SimTime now, bool sharesSites)
@@ -148,12 +159,26 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
         .SelectMany(site => ListTimedOutages(site, now, FaultWindow.Never), (_, outage) => outage.Window.Start)
         .Where(time => time > now).Min(time => (SimTime?)time);
 
-    /// <summary>Counts the faults <c>link-down</c> that were active in an episode that has ended.</summary>
+    /// <summary>Counts the cut links and the partitions that were active in an episode that has ended.</summary>
     internal void CountCuts(int episode, SimTime start, SimTime end)
     {
         foreach (var (i, fault) in Cuts is null ? [] : plan.Faults.Index())
         {
-            if (fault.Kind == LinkOutage.Entry && fault.MayBeOn(episode, start, end))
+            var cuts = fault.Kind == LinkOutage.Entry || Cuts!.Partitions.Faults.Contains(fault);
+            if (cuts && fault.MayBeOn(episode, start, end))
+            {
+                _counters[i].AddHit(episode);
+            }
+        }
+    }
+
+    /// <summary>Counts the partitions that keep any of a task's devices out of an episode.</summary>
+    internal void CountDevicesCutOff(IEnumerable<int> devices, int episode, SimTime start)
+    {
+        foreach (var (i, fault) in _partitionsDevices ? plan.Faults.Index() : [])
+        {
+            var isActive = fault.PartitionsDevices && CoversEpisode(fault, episode, start);
+            if (isActive && devices.Any(device => _victimFlags[i][device]))
             {
                 _counters[i].AddHit(episode);
             }
@@ -192,7 +217,7 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
             var isActive = fault.Kind.LastsEpisodes
                 ? CoversEpisode(fault, scene.Episode, scene.EpisodeStart)
                 : fault.MayBeOn(scene.Episode, scene.Now, scene.LatestEnd);
-            if (!isActive || (fault.Layers & scene.Layer) == 0 || fault.Kind == LinkOutage.Entry)
+            if (!isActive || (fault.Layers & scene.Layer) == 0 || fault.CutsBackhaul)
             {
                 continue;
             }
@@ -249,7 +274,7 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
         }
     }
 
-    /// <summary>Returns true if a user's process or a cut link has taken a site down for an episode.</summary>
+    /// <summary>Returns true if a user's process, a cut or a partition has taken a site down for an episode.</summary>
     private bool IsDownWithoutOwnFault(int mec, int episode, SimTime start) =>
         UnplannedOutages.IsDown(mec, start) || (Cuts is not null
             && ListConcurrent(episode, start).Prepend(episode).Any(one => Cuts.IsCutOff(mec, one, start)));

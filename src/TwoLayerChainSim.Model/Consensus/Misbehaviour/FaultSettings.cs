@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Engine.Numerics;
 using TwoLayerChainSim.Engine.Settings;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour.Links;
 
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
@@ -87,8 +88,19 @@ public sealed record FaultSpec
         (Select.IsEmpty && Between.IsEmpty)
         || FirstEpisode > LastEpisode || Window.Start >= Window.End || Kind.Strength(this) == 0;
 
-    /// <summary>True if the fault takes a site or a link down.</summary>
-    internal bool IsOutage => Kind == MecOutage.Entry || Kind == LinkOutage.Entry;
+    /// <summary>True if the fault takes a site or a link down, or cuts sites off.</summary>
+    internal bool IsOutage => Kind == MecOutage.Entry || CutsBackhaul;
+
+    /// <summary>True if the fault acts through <see cref="LinkCuts"/>, and not on single committees.</summary>
+    internal bool CutsBackhaul => Kind == LinkOutage.Entry || PartitionsSites;
+
+    /// <summary>True for a partition of the backhaul. Local chains do not use that network.</summary>
+    internal bool PartitionsSites =>
+        Kind == NetworkPartition.Entry && On == FaultTarget.MecNodes && Layers.HasFlag(ChainLayers.Global);
+
+    /// <summary>True for a partition that keeps devices from every site.</summary>
+    internal bool PartitionsDevices =>
+        Kind == NetworkPartition.Entry && On == FaultTarget.Devices && Layers == ChainLayers.All;
 
     /// <summary>True if the scenario gives the fault a last episode or a time at which it stops.</summary>
     internal bool Ends => LastEpisode < MaxEpisode || Window.End < FaultWindow.Never;

@@ -1,16 +1,19 @@
+using TwoLayerChainSim.Model.Consensus.Misbehaviour.Links;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-/// <summary>The links that the faults <c>link-down</c> of a run cut, and the routes and sites that remain.</summary>
+/// <summary>The cut links and the partitions of a run, and the routes and sites that remain.</summary>
 /// <remarks>Tasks share the links, so a cut that is given in episodes lasts while any task is in one of them.</remarks>
 /// <param name="cuts">Each fault with the indices of its links.</param>
-internal sealed class LinkCuts(Topology topology, ImmutableArray<(FaultSpec Fault, ImmutableArray<int> Links)> cuts)
+internal sealed class LinkCuts(
+    Topology topology, ImmutableArray<(FaultSpec Fault, ImmutableArray<int> Links)> cuts, SitePartitions partitions)
 {
     /// <summary>The times at which a timed cut begins or ends, ascending. The last is never reached.</summary>
     private readonly SimTime[] _changes =
     [
-        .. cuts.Select(cut => cut.Fault.Window).Where(window => window != FaultWindow.Always)
+        .. cuts.Select(cut => cut.Fault).Concat(partitions.Faults)
+            .Select(fault => fault.Window).Where(window => window != FaultWindow.Always)
             .SelectMany(window => new[] { window.Start, window.End }).Append(FaultWindow.Never).Distinct().Order(),
     ];
 
@@ -24,6 +27,8 @@ internal sealed class LinkCuts(Topology topology, ImmutableArray<(FaultSpec Faul
     private (BackboneRoutes Routes, SimTime ValidUntil)? _current;
     private int[] _episodes = [];
     private int _lastStart = int.MaxValue;
+
+    public SitePartitions Partitions => partitions;
 
     /// <summary>Notes that some sites are only up while they reach a central server.</summary>
     public void AddServer(int server, IEnumerable<int> sites)
@@ -55,12 +60,19 @@ internal sealed class LinkCuts(Topology topology, ImmutableArray<(FaultSpec Faul
         return current;
     }
 
-    /// <summary>Returns true if a site has no route to its server or, without one, to the largest part.</summary>
-    public bool IsCutOff(int site, int episode, SimTime time)
+    /// <summary>Returns true if a site cannot reach its server or, without one, the largest part.</summary>
+    public bool IsCutOff(int site, int episode, SimTime time) =>
+        IsPartitioned(site, episode, time) || LacksRoute(site, episode, time);
+
+    /// <summary>Returns true if a partition cuts a site off.</summary>
+    public bool IsPartitioned(int site, int episode, SimTime time) => ListObstacles(site, episode, time).Length > 0;
+
+    /// <summary>Returns true if a site is cut off, but only from sending.</summary>
+    public bool OnlyReceives(int site, int episode, SimTime time)
     {
-        var remainder = FindRemainder(episode, time);
-        var centre = _serverBySite.GetValueOrDefault(site, remainder.SiteInLargestPart);
-        return !remainder.Routes.AreConnected(GetNode(site), GetNode(centre));
+        var obstacles = ListObstacles(site, episode, time);
+        return obstacles.Length > 0 && obstacles.All(partition => partition.LetsReceive(site))
+            && !LacksRoute(site, episode, time);
     }
 
     /// <summary>Returns the periods in which timed cuts leave a site cut off.</summary>
@@ -75,11 +87,31 @@ internal sealed class LinkCuts(Topology topology, ImmutableArray<(FaultSpec Faul
         return outages;
     }
 
+    private bool LacksRoute(int site, int episode, SimTime time)
+    {
+        var remainder = FindRemainder(episode, time);
+        var centre = _serverBySite.GetValueOrDefault(site, remainder.SiteInLargestPart);
+        return !remainder.Routes.AreConnected(GetNode(site), GetNode(centre));
+    }
+
+    private SitePartition[] ListObstacles(int site, int episode, SimTime time)
+    {
+        if (partitions.Faults.IsEmpty)
+        {
+            return [];
+        }
+
+        int? server = _serverBySite.TryGetValue(site, out var known) ? known : null;
+        return partitions.ListObstacles(site, server, fault => IsOn(fault, episode, time));
+    }
+
     /// <param name="episode">An episode to consider besides the current ones of the tasks; 0 for none.</param>
+    private bool IsOn(FaultSpec fault, int episode, SimTime time) => fault.FirstEpisode <= _lastStart
+        && _episodes.Prepend(episode).Any(current => fault.MayBeOn(current, time, time));
+
     private Remainder FindRemainder(int episode, SimTime time)
     {
-        bool IsActive(FaultSpec fault) => fault.FirstEpisode <= _lastStart
-            && _episodes.Prepend(episode).Any(current => fault.MayBeOn(current, time, time));
+        bool IsActive(FaultSpec fault) => IsOn(fault, episode, time);
 
         var key = string.Concat(cuts.Select(cut => IsActive(cut.Fault) ? '1' : '0'));
         if (!_remainders.TryGetValue(key, out var remainder))

@@ -19,7 +19,7 @@ public sealed record MisbehaviourEntry(
     internal const string Byzantine = "Castro & Liskov 1999: a faulty replica behaves arbitrarily";
 
     /// <summary>All targets that select validators rather than links.</summary>
-    private static readonly ImmutableArray<FaultTarget> AnyValidators =
+    internal static readonly ImmutableArray<FaultTarget> AnyValidators =
     [
         FaultTarget.Validators, FaultTarget.MecNodes, FaultTarget.Devices, FaultTarget.MaliciousDevices,
         FaultTarget.MalfunctioningMecNodes, FaultTarget.BestReputed, FaultTarget.Leaders,

@@ -206,10 +206,14 @@ internal sealed class BlockFlPow : IScheme, ITracksExposure
 
     /// <summary>A miner that lacks blocks or updates cannot build the next block.</summary>
     private bool IsRunning(Episode episode, int miner) =>
-        !_world.Options.ServersFail || episode.CanSupply(_task.Cells[miner]);
+        IsImmune(episode, miner) || episode.CanSupply(_task.Cells[miner]);
 
     private bool CanPassOn(Episode episode, int miner, long blockBits) =>
-        !_world.Options.ServersFail || episode.CanPassOn(_task.Cells[miner], ListCopies(episode, miner, blockBits));
+        IsImmune(episode, miner) || episode.CanPassOn(_task.Cells[miner], ListCopies(episode, miner, blockBits));
+
+    /// <summary>Even a miner that outlasts its site needs a way to the others.</summary>
+    private bool IsImmune(Episode episode, int miner) => !_world.Options.ServersFail
+        && _world.Faults.Cuts?.IsCutOff(_task.Cells[miner], episode.Number, _world.Simulator.Now) != true;
 
     private CopyList ListCopies(Episode episode, int finder, long blockBits) => () =>
     {

@@ -27,6 +27,7 @@ internal static class ChainTransports
         var load = new TransactionLoad(world.Simulator, world.Backbone, backboneNodes, transactions, () => world.IsOver)
         {
             IsNextFirst = isNextFirst,
+            IsCutOff = member => world.Faults.Cuts?.IsCutOff(mecNodes[member], episode: 0, world.Simulator.Now) == true,
             Check = world.Checkers.AreUsed
                 ? (member, entries) => world.Checkers.Check(mecNodes[member], entries)
                 : null,

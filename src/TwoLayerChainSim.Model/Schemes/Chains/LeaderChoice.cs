@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Schemes.World.Shards;
+
 namespace TwoLayerChainSim.Model.Schemes.Chains;
 
 /// <summary>The choice of a leader that stays in office. Members are given by their backbone nodes.</summary>
@@ -20,7 +22,7 @@ internal static class LeaderChoice
     /// <remarks>The result must not depend on the order of the members, which plan changes.</remarks>
     public static IEnumerable<int> Rank(SimulatedWorld world, IReadOnlyList<int> members, int quorum)
     {
-        var (blockBits, blocksPerSecond) = EstimateBlocks(world.Options);
+        var (blockBits, blocksPerSecond) = EstimateBlocks(world.Options, FindWeight(world, members[0]));
 
         // A block also queues behind earlier ones, without bound if the links cannot carry the load.
         return
@@ -32,7 +34,15 @@ internal static class LeaderChoice
             select node;
     }
 
-    private static (double Bits, double PerSecond) EstimateBlocks(WorldOptions world)
+    /// <summary>Returns the load of a member's shard as a multiple of the mean.</summary>
+    private static double FindWeight(SimulatedWorld world, int member)
+    {
+        var (shards, sites) = (world.Options.Shards, world.Options.MecNodes);
+        var site = Enumerable.Range(0, sites).FirstOrDefault(site => world.BackboneNode(site) == member);
+        return world.Options.Transactions.GetWeight(ShardLayout.GetArea(site, shards, sites), shards);
+    }
+
+    private static (double Bits, double PerSecond) EstimateBlocks(WorldOptions world, double weight)
     {
         var (load, headerBits) = (world.Transactions, world.Chain.BlockHeaderBits);
         if (load.Total == 0)
@@ -40,7 +50,7 @@ internal static class LeaderChoice
             return (world.ProposesDigests ? headerBits : world.Gmuc.BlockLimitBits, 0);
         }
 
-        var entriesPerSecond = load.GetRatePerChain(world.Shards) * (1 + load.GetCrossShare(world.Shards));
+        var entriesPerSecond = weight * load.GetRatePerChain(world.Shards) * (1 + load.GetCrossShare(world.Shards));
         var entriesPerBatchTime = entriesPerSecond * world.Gmuc.BatchTime.TotalSeconds;
         var entries = Math.Clamp(entriesPerBatchTime, 1, world.MaxTransactionsPerBlock);
         return (headerBits + (entries * load.SizeBits), entriesPerSecond / entries);

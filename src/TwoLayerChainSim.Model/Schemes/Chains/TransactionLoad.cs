@@ -31,6 +31,9 @@ internal sealed class TransactionLoad(
     /// </summary>
     internal Func<int, double, SimTime>? Check { get; init; }
 
+    /// <summary>Returns true while a member, given by its replica index, can exchange no batch with others.</summary>
+    internal Func<int, bool> IsCutOff { get; init; } = _ => false;
+
     private double TransactionsPerBatch => (double)_batch.Bits / options.SizeBits;
 
     private int Members => _pendingBatches.Length;
@@ -109,7 +112,8 @@ internal sealed class TransactionLoad(
 
         // Checking its own batch occupies the sender too, but it does not wait for the result.
         Check?.Invoke(member, TransactionsPerBatch);
-        foreach (var other in Enumerable.Range(0, Members).Where(other => other != member))
+        var receivers = Enumerable.Range(0, Members).Where(other => other != member && !IsCutOff(other));
+        foreach (var other in IsCutOff(member) ? [] : receivers)
         {
             _pendingBatches[other].Add(batch);
             var token = (batch * Members) + other;

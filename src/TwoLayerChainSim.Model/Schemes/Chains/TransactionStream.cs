@@ -197,7 +197,9 @@ internal sealed class TransactionStream(
     /// <exception cref="SimulationException">The run has too many transactions to simulate them singly.</exception>
     private async Task GenerateArrivals()
     {
-        var rate = _options.GetRatePerChain(world.Options.Shards);
+        var shard = world.Shared!.Chains.TakeWhile(other => other != chain).Count();
+        var load = new ShardLoad(_options, shard, world.Options.Shards);
+        var rate = load.Rate;
         var draws = world.Streams.Stream($"transactions-{ChainName}");
         var targets = world.Streams.Stream($"transaction-targets-{ChainName}");
 
@@ -213,7 +215,7 @@ internal sealed class TransactionStream(
         {
             elapsedGaps += _options.Arrivals == TransactionArrivals.Poisson ? -Math.Log(1 - draws.NextDouble()) : 1;
             var seconds = elapsedGaps / rate;
-            if (seconds > LastArrivalSeconds)
+            if (rate == 0 || seconds > LastArrivalSeconds)
             {
                 return;
             }
@@ -232,18 +234,13 @@ internal sealed class TransactionStream(
                 continue;
             }
 
-            world.Simulator.After(SimDuration.Zero, () => SubmitOrReject(DrawTarget(targets)), ArrivalPriority);
+            world.Simulator.After(SimDuration.Zero, () => SubmitOrReject(load.DrawTarget(targets)), ArrivalPriority);
         }
 
         const string WayOut = "lower transactions.rate or episodes, or set transactions.arrivals to batches";
         throw new SimulationException(
             FormattableString.Invariant($"more than {MaxArrivals:N0} transactions arrived at {ChainName}; {WayOut}"));
     }
-
-    private int? DrawTarget(RandomStream draws) =>
-        draws.NextDouble() < _options.GetCrossShare(world.Options.Shards)
-            ? (int)(draws.NextDouble() * OtherShards.Length)
-            : null;
 
     /// <remarks>Unless a block is due, a long queue is one large block that is still filling.</remarks>
     private bool IsFull(double factor = 1)

@@ -41,6 +41,14 @@ internal static class EpisodeOutages
         return episode.IsUp(site) && !(hasMissed && episode.Copies.AreTracked);
     }
 
+    /// <summary>Returns true if a site takes no part, but gets each block and model across its partition.</summary>
+    public static bool OnlyReceives(this Episode episode, int site)
+    {
+        var (faults, now) = (episode.World.Faults, episode.World.Simulator.Now);
+        var time = faults.IsDown(site, episode.Number, now) ? now : episode.StartedAt;
+        return faults.OnlyReceives(site, episode.Number, time);
+    }
+
     /// <summary>Returns whether an outage within the episode has hit a site since a given time.</summary>
     public static bool WasInterrupted(this Episode episode, int site, SimTime since) =>
         episode.World.Faults.Interrupts(site, episode.Number, since, episode.World.Simulator.Now)
@@ -77,7 +85,10 @@ internal static class EpisodeOutages
         var catchUp = episode.World.Outages.CatchUp;
         foreach (var site in episode.World.Faults.HasOutages ? holders.Where(site => !episode.CanSupply(site)) : [])
         {
-            catchUp.MissBlock(site, episode.Task, holders, sizeBits, skippedBits);
+            if (!episode.OnlyReceives(site))
+            {
+                catchUp.MissBlock(site, episode.Task, holders, sizeBits, skippedBits);
+            }
         }
     }
 

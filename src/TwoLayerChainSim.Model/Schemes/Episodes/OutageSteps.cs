@@ -27,6 +27,7 @@ internal static class OutageSteps
         }
 
         world.Faults.CountEpisodeHits(FaultTarget.MecNodes, episode.Task.Cells, episode.Number, episode.StartedAt);
+        world.Faults.CountDevicesCutOff(world.DevicesOf(episode.Task), episode.Number, episode.StartedAt);
     }
 
     /// <summary>Counts the outages that keep an online device from its task before an episode.</summary>
@@ -52,7 +53,7 @@ internal static class OutageSteps
         foreach (var site in world.Faults.HasOutages ? sites : [])
         {
             var hasModel = episode.CanSupply(site) || site == copies.Server || copies.Holders.Contains(site);
-            if (catchUp.HasMissed(site, episode.Task) || (hasNewModel && !hasModel))
+            if (catchUp.HasMissed(site, episode.Task) || (hasNewModel && !hasModel && !episode.OnlyReceives(site)))
             {
                 catchUp.MissModel(site, episode.Task, episode.ModelBits, previousModel, copies.Sources);
             }

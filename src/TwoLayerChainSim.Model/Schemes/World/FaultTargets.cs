@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour.Links;
 using TwoLayerChainSim.Model.Schemes.World.Shards;
 using TwoLayerChainSim.Model.World;
 using TwoLayerChainSim.Model.World.Backbone;
@@ -14,19 +15,13 @@ internal static class FaultTargets
     {
         var listed = options.Faults.Faults.Select(fault => Resolve(fault, topology));
         var plan = new FaultPlan([.. listed, .. options.Attacks.Votes(), .. maliciousSites.CreateVotingFaults()]);
-        return new(plan, options.MecNodes, [.. topology.Devices.Select(device => device.StableId)], streams)
-        {
-            Cuts = FindCuts(plan, topology),
-        };
-    }
-
-    /// <summary>Returns the cuts of a plan's faults <c>link-down</c>; null if it has none.</summary>
-    public static LinkCuts? FindCuts(FaultPlan plan, Topology topology)
-    {
-        FaultSpec[] faults = [.. plan.Faults.Where(fault => fault.Kind == LinkOutage.Entry && !fault.IsNothing)];
-        return faults.Length == 0
-            ? null
-            : new LinkCuts(topology, [.. faults.Select(fault => (fault, FindLinks(fault, topology)))]);
+        var schedule = new FaultSchedule(
+            plan, options.MecNodes, [.. topology.Devices.Select(device => device.StableId)], streams);
+        var cuts = plan.Faults.Where(fault => fault.Kind == LinkOutage.Entry && !fault.IsNothing)
+            .Select(fault => (fault, FindLinks(fault, topology))).ToImmutableArray();
+        var partitions = FindPartitions(options, plan, schedule);
+        schedule.Cuts = cuts.IsEmpty && partitions.Faults.IsEmpty ? null : new LinkCuts(topology, cuts, partitions);
+        return schedule;
     }
 
     /// <summary>Returns the fault with the numbers of the MEC nodes in place of their names.</summary>
@@ -111,6 +106,26 @@ internal static class FaultTargets
         schedule.Hits.Select((hits, index) => index < plan.Faults.Length
             ? hits with { Places = NamePlaces(plan.Faults[index], topology, schedule, index) }
             : hits);
+
+    private static SitePartitions FindPartitions(WorldOptions options, FaultPlan plan, FaultSchedule schedule)
+    {
+        ImmutableArray<SitePartition> partitions =
+        [
+            .. from entry in plan.Faults.Index()
+               where entry.Item is { PartitionsSites: true, IsNothing: false }
+               select new SitePartition(entry.Item, schedule.ListVictims(entry.Index).ToHashSet()),
+        ];
+        if (partitions.IsEmpty)
+        {
+            return SitePartitions.None;
+        }
+
+        // Isolated shards with a task each send each other nothing, so each has its own main side.
+        var areIsolated = options is { Load.Tasks: 0, Gmuc.Strategy: ShardStrategy.Isolation };
+        var groups = areIsolated ? ShardLayout.ListSites(options) : [[.. Enumerable.Range(0, options.MecNodes)]];
+        var validators = ShardLayout.ListFewValidators(options).SelectMany(sites => sites);
+        return new SitePartitions(partitions, [.. groups], validators.ToHashSet());
+    }
 
     private static string[]? NamePlaces(FaultSpec fault, Topology topology, FaultSchedule schedule, int index)
     {

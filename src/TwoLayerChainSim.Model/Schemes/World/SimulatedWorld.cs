@@ -369,9 +369,23 @@ public sealed class SimulatedWorld
     /// <summary>Checks whether a device can attach to a cell in place of its own.</summary>
     /// <remarks>If a network file has no positions, sites that are neighbours on the grid may be far apart.</remarks>
     internal bool CanServe(int cell, int device) => Reaches(device, cell)
-        && (!_hasUnknownNeighbours || BackboneNode(cell) == BackboneNode(Topology.Devices[device].Cell));
+        && (!_hasUnknownNeighbours || BackboneNode(cell) == BackboneNode(Topology.Devices[device].Cell))
+        && !IsHeldByPartition(device, cell);
 
     internal bool CanAnyServe(IEnumerable<int> cells, int device) => cells.Any(cell => CanServe(cell, device));
+
+    /// <summary>The base station of a site that a partition has cut off still runs, so its devices stay.</summary>
+    private bool IsHeldByPartition(int device, int otherCell)
+    {
+        if (Faults.Cuts is not { Partitions.Faults.IsEmpty: false } cuts)
+        {
+            return false;
+        }
+
+        var cells = Enumerable.Range(0, Options.MecNodes);
+        var ownCell = DevicePositions.AreFixed ? Topology.Devices[device].Cell : Cellular.BestCell(device, cells);
+        return ownCell != otherCell && cuts.IsPartitioned(ownCell, episode: 0, Simulator.Now);
+    }
 
     private bool AreInReach(int cell, int other) => !Options.IsWired
         && Topology.Cells[cell].BaseStation.DistanceMetres(Topology.Cells[other].BaseStation) <= _reachMetres;
@@ -380,5 +394,6 @@ public sealed class SimulatedWorld
     private bool BelongsTo(int device, FederatedTask task) => Shared is null || _taskByDevice[device] == task.Index;
 
     internal bool IsAbsent(int device, int episode, SimTime time) => Measured?.IsAbsent(device, episode, time) == true
-        || Options.Movement.DrawAbsence(Topology.GetPhysicalDevice(device), episode, Streams);
+        || Options.Movement.DrawAbsence(Topology.GetPhysicalDevice(device), episode, Streams)
+        || Faults.IsDeviceCutOff(device, episode, time);
 }

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using TwoLayerChainSim.Commands;
 using TwoLayerChainSim.Commands.Plan.Questions;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Scenarios;
 using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Migrating;
@@ -24,6 +25,14 @@ public class MigrationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
             return words;
         }
+    }
+
+    [Fact]
+    public void A_stored_partition_keeps_its_seats()
+    {
+        var stored = Load("revision-10").Replace("\nfaults: []", "\nfaults: [{kind: partition, count: 1}]");
+
+        Assert.Equal(FaultTarget.Validators, Assert.Single(Read(stored).Scenario!.Settings.Faults).Spec.On);
     }
 
     [Theory]

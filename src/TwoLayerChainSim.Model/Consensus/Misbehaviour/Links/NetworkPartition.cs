@@ -3,17 +3,19 @@ using TwoLayerChainSim.Model.Consensus.Committees;
 namespace TwoLayerChainSim.Model.Consensus.Misbehaviour.Links;
 
 /// <summary>
-/// The network fault "partition", which drops all messages between the victims and the other replicas until the fault
-/// ends.
+/// The network fault "partition", which drops all messages between the victims and the rest until the fault ends. This
+/// class applies it to a committee, and <see cref="SitePartitions"/> to the backhaul.
 /// </summary>
 internal static class NetworkPartition
 {
     public static MisbehaviourEntry Entry { get; } = new(
         "partition",
-        "Cuts consensus messages between the chosen nodes and the rest; with one-way, only those they send",
+        "Cuts all messages between the chosen sites or devices and the rest, but only the votes of other victims; "
+            + "with one-way, only those they send",
         "[P] network partition that heals")
     {
         Apply = ApplyFault,
+        Targets = [FaultTarget.MecNodes, .. MisbehaviourEntry.AnyValidators.Remove(FaultTarget.MecNodes)],
         Takes = ["one-way"],
         CountsOwnHits = true,
     };

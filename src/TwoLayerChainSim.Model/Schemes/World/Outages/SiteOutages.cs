@@ -70,7 +70,7 @@ internal sealed class SiteOutages(
         _failedServer ??= topology.NumberSite(site);
     }
 
-    /// <summary>Notes the sites that a cut link has isolated in an episode that ends now.</summary>
+    /// <summary>Notes the sites that a cut link or a partition has isolated in an episode that ends now.</summary>
     public void NoteSitesCutOff(ImmutableArray<int> sites, int episode, SimTime start)
     {
         if (faults.Cuts is not { } cuts)

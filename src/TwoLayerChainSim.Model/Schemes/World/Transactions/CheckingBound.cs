@@ -14,12 +14,13 @@ internal static class CheckingBound
         return changesLeader ? 1 : Math.Min(world.Chain.Workers, world.Gmuc.Window ?? committee.Window);
     }
 
-    /// <summary>Returns the load at which some chains are saturated; infinite if checking takes no time.</summary>
+    /// <summary>Returns the load that saturates the busiest of some chains; infinite if checking is free.</summary>
     /// <param name="chainsPerNode">The chains that share the workers of a node.</param>
     public static double Compute(WorldOptions world, string protocol, int chains, int chainsPerNode = 1)
     {
         var workers = Math.Min(CountUsefulWorkers(world, protocol), (double)world.Chain.Workers / chainsPerNode);
-        var checksPerTransaction = 1 + world.Transactions.GetCrossShare(chains);
+        var load = world.Transactions;
+        var checksPerTransaction = (1 + load.GetCrossShare(chains)) * load.GetPeakWeight(chains);
 
         // Rounding keeps floating-point error from putting the bound just above a load that reaches it.
         return Math.Round(chains * workers / (GetSecondsPerCheck(world) * checksPerTransaction), 6);

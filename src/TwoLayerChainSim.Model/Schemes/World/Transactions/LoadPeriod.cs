@@ -74,7 +74,7 @@ internal sealed class LoadPeriod(List<LoadCheckpoint> checkpoints, int first, in
 
     /// <summary>True if the latency has no trend.</summary>
     public bool HasSettled => Episodes >= Batches && Seconds >= MinLatencies * LatencySeconds && !HasDropped
-        && !IsRising && Halves.All(chain => AreClose(
+        && !IsRising && Halves.All(chain => chain.Second.End.Queued == chain.First.Start.Queued || AreClose(
             chain.First.Entries.MeanLatencySeconds, chain.Second.Entries.MeanLatencySeconds, WideTolerance));
 
     /// <summary>True if the latency has a small error by the method of batch means.</summary>

@@ -75,6 +75,8 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
             CheckingBound.Compute(options, chain.Protocol, nodes.Chains.Count, nodes.MostChainsOf(chain.Nodes)))
         .DefaultIfEmpty(double.PositiveInfinity).Min();
 
+    private bool IsUneven => options.Transactions.IsUneven(options.Shards);
+
     private double NowSeconds => simulator.Now.TotalSeconds;
 
     private List<LoadCheckpoint> Checkpoints =>
@@ -147,20 +149,40 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
             };
         }
 
-        var (index, slowest) = period.Chains.Index().MinBy(chain => chain.Item.Rate);
+        var index = FindLimitingChain(period);
+        var slowest = period.Chains[index];
         var link = FindBusiestLink(_chains[index].Chain);
         var balancedShare = 1 / (1 + options.Transactions.GetCrossShare(options.Shards));
 
         // Beside a slow shard, the others reject the transactions for it, so that fewer need two entries.
         var committed = LimitRate(period.Rate * Math.Max(balancedShare, period.ConfirmedShare));
+        var capacity = LimitRate(_chains.Count * slowest.Rate * balancedShare / GetWeight(index));
+        if (IsUneven && slowest is { IsSaturated: true, Rate: > 0 })
+        {
+            // Lighter shards commit all of their own, but the load as a whole advances only with the busiest.
+            committed = Math.Min(committed, capacity);
+        }
+
         return new(Offered, committed, LatencySeconds: null, IsOverloaded: true, period.HasDropped)
         {
             // A chain with room in its blocks is short of entries, because they wait on the links.
-            Capacity = slowest.IsSaturated ? LimitRate(_chains.Count * slowest.Rate * balancedShare) : committed,
+            Capacity = slowest.IsSaturated ? capacity : committed,
             Bottleneck = BottleneckFinder.Find(options, _chains[index].Chain, slowest, link.Utilisation),
             FullLink = link.Utilisation >= BottleneckFinder.BindingUtilisation ? link.Name : null,
         };
     }
+
+    /// <summary>Returns the index of the chain that stores the smallest share of its load.</summary>
+    private int FindLimitingChain(LoadPeriod period)
+    {
+        // A light shard also falls short if a busy one rejects or delays its relays.
+        bool HasRoom(ChainPeriod chain) => IsUneven && !chain.IsSaturated;
+
+        return period.Chains.Index().Where(chain => GetWeight(chain.Index) > 0)
+            .MinBy(chain => (HasRoom(chain.Item), chain.Item.Rate / GetWeight(chain.Index))).Index;
+    }
+
+    private double GetWeight(int chain) => options.Transactions.GetWeight(chain, options.Shards);
 
     private void AddCheckpoint() =>
         Checkpoints.Add(new(NowSeconds, _arrivals, _confirmed, [.. _chains.Select(chain => chain.Read())]));

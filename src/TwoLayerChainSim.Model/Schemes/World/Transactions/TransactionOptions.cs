@@ -40,13 +40,21 @@ public sealed record TransactionOptions
     [Setting("Background transactions per second on each chain of MEC nodes", "[P] none; " + Source, 0, 10_000_000)]
     public double Rate { get; init; }
 
-    [Setting("Background transactions per second that all shards share equally, in place of transactions.rate",
+    [Setting("Background transactions per second that the shards divide, in place of transactions.rate",
         "[P] none", 0, 10_000_000)]
     public double Total { get; init; }
 
     [Setting("Share of transactions.total that a second shard must also commit; auto is 1 - 1/shards",
         "BlockEmulator: accounts placed by address", 0, 1, Unset = "auto", When = "transactions.total!=0")]
     public double? CrossShard { get; init; }
+
+    [Setting("Share of transactions.total that goes to the first shard; the rest spreads evenly over all shards",
+        "[P] none; hot accounts stay in one shard", 0, 1, When = "transactions.total!=0")]
+    public double HotShare { get; init; }
+
+    [Setting("Relative load of each shard, including relays, in place of transactions.hot-share; [] for even",
+        "[P] even", 0, 1_000_000_000, AllowsAnyOrder = true, When = "transactions.total!=0")]
+    public ImmutableArray<double> ShardWeights { get; init; } = [];
 
     [Setting("How background transactions reach a chain; single ones have the metric transaction_latency", "[P]",
         When = $"{WhenOffered} and load.tasks!=0")]
@@ -64,11 +72,43 @@ public sealed record TransactionOptions
         "A batch is sent after this time however small it is", Source, "1 ms", "1 h", When = HasBatches)]
     public SimDuration BatchTime { get; init; } = SimDuration.FromMilliseconds(100);
 
-    /// <summary>Returns the new transactions per second at one chain, without those that others relay.</summary>
+    /// <summary>Returns the mean of the new transactions per second at a chain, without relayed ones.</summary>
     internal double GetRatePerChain(int shards) => Total > 0 ? Total / shards : Rate;
 
     /// <summary>Returns the share of the transactions that are relayed to a second shard.</summary>
-    internal double GetCrossShare(int shards) => Total > 0 && shards > 1 ? CrossShard ?? 1 - (1.0 / shards) : 0;
+    internal double GetCrossShare(int shards)
+    {
+        if (Total == 0 || shards == 1)
+        {
+            return 0;
+        }
+
+        // Each relayed transaction has an entry outside the busiest shard, so the other shards' weights limit them.
+        var mostRelays = (shards / GetPeakWeight(shards)) - 1;
+        return Math.Min(CrossShard ?? 1 - (1.0 / shards), Math.Max(0, mostRelays));
+    }
+
+    /// <summary>Returns the entries of a shard as a multiple of the mean of all shards.</summary>
+    internal double GetWeight(int shard, int shards)
+    {
+        if (Total == 0 || shards == 1)
+        {
+            return 1;
+        }
+
+        if (ShardWeights.Length == shards)
+        {
+            return ShardWeights[shard] / ShardWeights.Average();
+        }
+
+        return 1 - HotShare + (shard == 0 ? HotShare * shards : 0);
+    }
+
+    /// <summary>Returns the weight of the busiest shard, by which the capacity is below that of an even load.</summary>
+    internal double GetPeakWeight(int shards) => Enumerable.Range(0, shards).Max(shard => GetWeight(shard, shards));
+
+    internal bool IsUneven(int shards) =>
+        Enumerable.Range(0, shards).Any(shard => GetWeight(shard, shards) != GetWeight(0, shards));
 
     /// <summary>Returns the interval between one member's batches and the size of each.</summary>
     /// <param name="members">The number of members, which share the transactions equally.</param>

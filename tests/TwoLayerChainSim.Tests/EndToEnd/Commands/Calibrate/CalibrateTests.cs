@@ -171,6 +171,40 @@ public class CalibrateTests : ResultScratch
         Assert.InRange(Read("Mbit/s"), 80, 120);
     }
 
+    [Theory]
+    [InlineData("0.33 ms")]
+    [InlineData("0 ms")]
+    public void Latencies_at_several_loads_fit_the_cost_of_a_transaction(string guess)
+    {
+        File.WriteAllText($"{Scratch}/m.csv", $"""
+            {Header},fit,transactions.rate
+            transaction_latency,300,ms,no,40
+            transaction_latency,338,ms,yes,100
+            transaction_latency,485,ms,yes,300
+            transaction_latency,634,ms,no,500
+            """);
+        File.WriteAllText($"{Scratch}/s.yaml", $$"""
+            scheme: flchain
+            episodes: 1
+            replications: 1
+            load: {tasks: 1, task-cells: 1}
+            transactions: {rate: 100, arrivals: even}
+            gmuc: {batch-time: 0.5 s, batch-count: 500}
+            consensus: {store: 8 ms, entry-processing: {{guess}}, processing: 0 ms, leader: first}
+            flchain: {consensus: raft}
+            network: {mec-nodes: 4, devices-per-mec: 1}
+            backbone: {delay-mean: 0 ms, delay-deviation: 0 ms, rate: 100 Gbit/s}
+            learning: {mode: timing-only}
+            devices: {cpu-min: 1 GHz, cpu-max: 1 GHz, cycles-per-operation: 100}
+            """);
+
+        var result = InProcessCli.RunReal(["calibrate", $"{Scratch}/m.csv", $"{Scratch}/s.yaml", "--output", Output]);
+
+        var cost = Regex.Match(File.ReadAllText($"{Output}/calibrated.yaml"), @"entry-processing: ([\d.]+) ms");
+        Assert.Equal(0, result.ExitCode);
+        Assert.InRange(Number(cost.Groups[1].Value), 1.3, 1.7);
+    }
+
     private static string Scenario => Path.Combine(SourceTree.Root, "examples", "etcd", "etcd.yaml");
 
     private static double Number(string cell) => double.Parse(cell, CultureInfo.InvariantCulture);
