@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Commands.Plan.Search;
-using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.World.Transactions;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Settings;

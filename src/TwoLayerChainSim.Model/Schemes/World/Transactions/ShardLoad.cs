@@ -1,5 +1,3 @@
-using TwoLayerChainSim.Engine.Randomness;
-
 namespace TwoLayerChainSim.Model.Schemes.World.Transactions;
 
 /// <summary>The transactions that begin in one shard, and the shards to which they are relayed.</summary>
