@@ -247,6 +247,7 @@ internal sealed record StudyAnswer(string Verdict, ResultTable? Table = null)
             .. PaymentCaveats.ListOfBudgets(points),
             .. TraceText.List(points),
             .. Findings.Any(finding => finding.Id == TransactionText.Id) ? [] : TransactionText.List(points),
+            .. BlockText.List(points, Findings),
             .. AdditionText.List(points),
             .. SetupText.ListIncentive(points, Findings),
             .. StudyFinding.FromSetting("faults", FaultTimeline.Describe(points)),

@@ -39,6 +39,8 @@ internal static class LoadLimitText
             ChainLimit.RoundTrips when world.Backbone.TcpWindowBits > 0 =>
                 $"The limit is the round trips of a block; try {blocks} and backbone.tcp-window.",
             ChainLimit.RoundTrips => $"The limit is the round trips of a block{slowStart}; try {blocks}.",
+            ChainLimit.BlockPeriod =>
+                $"The limit is the block period; try {blocks} or a shorter {ChainOptions.PeriodKey}.",
             ChainLimit.BlockSize => $"The limit is the size of blocks; try {blocks}.",
             ChainLimit.FailedLeaders when WouldGainFromElection(scenario) =>
                 $"Transactions pile up while a faulty site leads; try {lastingLeader}.",

@@ -46,7 +46,7 @@ internal static class LoadMetrics
     internal static readonly Metric<LoadReport> TransactionLatency = new(
         "transaction_latency", "s",
         "Mean time from sending a background transaction, or one of smart-contract, until it is in a block.",
-        report => report.Transactions?.TotalLatencySeconds / report.Transactions?.Committed);
+        report => report.Transactions?.MeanUserLatencySeconds);
 
     /// <summary>The rate at which a chain commits background transactions.</summary>
     internal static readonly Metric<LoadReport> TransactionThroughput = new(

@@ -65,7 +65,9 @@ internal static class Synonyms
         ("view-change-time-out election-timeout", "consensus.view-timeout"),
         ("tx-size", "transactions.size"),
         ("block-size max-block-size max-message-count", "gmuc.block-limit gmuc.batch-count"),
-        ("block-interval block-time batch-timeout", "gmuc.batch-time smart-contract.block-period"),
+        ("block-interval block-time", "consensus.block-period gmuc.batch-time smart-contract.block-period"),
+        ("batch-timeout", "gmuc.batch-time"),
+        ("timeout-commit", "consensus.block-period"),
         ("ethereum", SmartContractScheme.Entry.Name),
         ("fabric hyperledger", FlChainScheme.Entry.Name),
 

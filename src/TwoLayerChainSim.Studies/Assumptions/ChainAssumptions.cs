@@ -31,6 +31,7 @@ internal static class ChainAssumptions
         Choose("consensus.entry-processing", "members may check each entry of a block", "0 s", "1 ms"),
         Choose("consensus.workers", "servers differ in their number of cores", "1", "4"),
         Scale("consensus.store", 0.1, 10, "from a memory store to a slow disk").AsCost(),
+        Choose("consensus.block-period", "many BFT chains pause after each commit", "0 s", "2 s"),
         Scale("consensus.block-header", 0.01, 4, "from a bare header to one with many certificates"),
         Scale("consensus.vote-size", 0.25, 8, "from a compact encoding to votes with certificates"),
         Scale("consensus.signature-size", 0.75, 40, "from BLS to post-quantum signatures"),

@@ -53,6 +53,7 @@ internal sealed record CauseKind(Activity Activity, string Noun, params Immutabl
         new(Activity.Blocks, "block propagation", "reached miner", "reached the others"),
         new(Activity.Blocks, "waiting for blocks", "waited for its block", "waited for confirmations"),
         new(Activity.Waiting, "the miners' wait", "waited before mining"),
+        new(Activity.Waiting, "the block period", "paused after its last commit"),
         new(Activity.Blocks, "the off-chain store", "off-chain store"),
         new(Activity.Waiting, "interrupted transfers", "an outage ended it"),
         new(Activity.Waiting, "polling", "next poll"),

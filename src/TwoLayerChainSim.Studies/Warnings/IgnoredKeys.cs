@@ -24,7 +24,7 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
         [.. Flag.Consensus.Keys, "blockfl.consensus", "two-layer.lmuc-consensus"],
         ["aggregation.check", "two-layer.quality-check"],
         ["aggregation.at-edge", "two-layer.cross-chain"],
-        ["blockfl.mining-rate", "blade-fl.block-time", "smart-contract.block-period"],
+        ["blockfl.mining-rate", "blade-fl.block-time", "smart-contract.block-period", "consensus.block-period"],
         ["two-layer.lmuc-committee", "compare.capped-committee"],
         ["collection.sample", "two-layer.selected-devices", "blade-fl.clients"],
         ["consensus.view-timeout", "two-layer.lmuc-view-timeout"],

@@ -30,6 +30,7 @@ internal record LimitingResource(string Name, string Quantity, string[] Stages, 
         new("training and checking", Speed, ["delay_train", "delay_lmuc"], "devices.cycles-per-operation"),
         new("the processing of votes", Speed, [.. Chain, "delay_lmuc"], "consensus.processing"),
         new("the storing of blocks", Speed, [.. Chain, "delay_lmuc"], "consensus.store"),
+        new("the block period", Speed, [.. Chain, "delay_lmuc"], ChainOptions.PeriodKey),
     ];
 
     private static readonly LimitingResource Access =

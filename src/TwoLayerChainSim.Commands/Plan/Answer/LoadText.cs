@@ -4,6 +4,7 @@ using TwoLayerChainSim.Answers.Formatting;
 using TwoLayerChainSim.Commands.Plan.Questions;
 using TwoLayerChainSim.Commands.Plan.Search;
 using TwoLayerChainSim.Model.Schemes.World.Transactions;
+using TwoLayerChainSim.Scenarios;
 using TwoLayerChainSim.Scenarios.Settings;
 using static TwoLayerChainSim.Answers.Findings.TransactionText;
 
@@ -57,7 +58,12 @@ internal sealed class LoadText(PlanStudy study, PlanState state)
             ? $"Little headroom: {FormatRate(higher.Offered)} transactions/s overload the advice{DuringOutage}, "
                 + $"which then commits about {FormatRate(higher.Committed)}."
             : string.Empty;
-        return [.. ListAssumptions(rows.Select(study.ScenarioOf)), .. Caveat.From(CaveatKind.LittleHeadroom, headroom)];
+        ResolvedScenario[] scenarios = [.. rows.Select(study.ScenarioOf)];
+        return
+        [
+            .. ListAssumptions(scenarios), .. BlockText.ListPeriod(scenarios),
+            .. Caveat.From(CaveatKind.LittleHeadroom, headroom),
+        ];
     }
 
     private static IEnumerable<TransactionReport?> ListReports(PlanCandidate row) =>
@@ -69,7 +75,9 @@ internal sealed class LoadText(PlanStudy study, PlanState state)
 
     private static string DescribeRate(PlanCandidate row) => FindRate(row) is { } rate
         ? $"{(rate.IsCapacity ? "carry" : "commit")} only about {FormatRate(rate.PerSecond)}"
-        : $"check at most {FormatRate(row.Load!.Bound)}";
+        : $"{NameBoundedWork(row)} at most {FormatRate(row.Load!.Bound)}";
+
+    private static string NameBoundedWork(PlanCandidate row) => row.Load!.HasBlockPeriod ? "carry" : "check";
 
     /// <summary>Names the limit of fewer shards whose runs were overloaded, although their bound suffices.</summary>
     private string DescribeFewerShards(PlanCandidate best)
@@ -95,10 +103,10 @@ internal sealed class LoadText(PlanStudy study, PlanState state)
             .FirstOrDefault(count => count > _safe.Max(row => row.Shards));
         if (shards == 0)
         {
-            return $"Even {ShardAxis.MaxShards} shards could not check them.";
+            return $"Even {ShardAxis.MaxShards} shards could not {NameBoundedWork(strongest)} them.";
         }
 
-        var opening = $"About {shards} shards could check them";
+        var opening = $"About {shards} shards could {NameBoundedWork(strongest)} them";
         return state.Candidates.LastOrDefault(row => row.Shards == shards) switch
         {
             { Reason: PlanReason.TooRisky } row =>

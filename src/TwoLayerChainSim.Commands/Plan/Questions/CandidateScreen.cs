@@ -44,8 +44,9 @@ internal sealed class CandidateScreen(PlanStudy study)
         var safetyReason = JudgeSafety(candidate.Safety, shared.SmallestChain);
         if (safetyReason == PlanReason.None && candidate.Load is { IsBeyondBound: true } load)
         {
+            var limit = load.HasBlockPeriod ? "its block period allows" : "its chains check";
             return candidate.LeaveOutAsOverloaded(FormattableString.Invariant(
-                $"its chains check at most {load.Bound:0.#} of {load.Offered:0.#} transactions/s"));
+                $"{limit} at most {load.Bound:0.#} of {load.Offered:0.#} transactions/s"));
         }
 
         // The bound on episodes simulates decisions, which is slow for many sites or candidates.

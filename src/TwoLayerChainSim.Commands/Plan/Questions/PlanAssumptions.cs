@@ -41,10 +41,10 @@ internal static class PlanAssumptions
         scenario.Settings.Plan is { Sites: 0, Devices: > 0 } && IsChosenByPlan(scenario, "plan.vary")
         && PlanStudy.IsVaried(scenario, Flag.Sites.Key);
 
-    /// <summary>Returns whether reputations, prices, positions or faults make later episodes differ.</summary>
+    /// <summary>Returns whether reputations, prices, positions, faults or pauses make later episodes differ.</summary>
     public static bool HasUntypicalStart(ResolvedScenario draft) => draft.Settings is not
     {
-        Incentive: "none", Faults.IsEmpty: true, World.Movement.Moves: false,
+        Incentive: "none", Faults.IsEmpty: true, World.Movement.Moves: false, World.Chain.HasBlockPeriod: false,
         World.Attacks: { MaliciousFraction: 0, MalfunctioningMecNodes: 0, MaliciousMecNodes: 0 },
     };
 

@@ -18,12 +18,19 @@ internal sealed record CandidateLoad(double Offered, double Bound)
     /// <summary>The failures of those leaders that matter more than other sites.</summary>
     public ImmutableArray<LeaderFailure> LeaderFailures { get; private init; } = [];
 
+    /// <summary>True if the bound includes the pauses between blocks, and not only the checks.</summary>
+    public bool HasBlockPeriod { get; private init; }
+
     public bool IsBeyondBound => Offered >= Bound;
 
     public bool IsTooHigh => IsBeyondBound || Overload is not null;
 
     /// <summary>Examines a run that has been built; null if it has no such transactions.</summary>
     public static CandidateLoad? Create(SimulatedWorld world) => world.TransactionMeter is { } meter
-        ? new(meter.Offered, meter.Bound) { LeaderFailures = [.. LeaderFailure.List(world)] }
+        ? new(meter.Offered, meter.Bound)
+        {
+            LeaderFailures = [.. LeaderFailure.List(world)],
+            HasBlockPeriod = world.Options.Chain.HasBlockPeriod,
+        }
         : null;
 }

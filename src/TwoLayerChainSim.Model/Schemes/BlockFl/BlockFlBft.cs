@@ -57,6 +57,7 @@ internal sealed class BlockFlBft : IScheme, ITracksExposure
     private readonly ImmutableArray<int> _devices;
     private readonly string _consensus;
     private readonly Chain _chain;
+    private readonly BlockPeriod _period;
 
     /// <summary>Creates the scheme for one task.</summary>
     /// <param name="consensus">The name of the committee protocol.</param>
@@ -67,6 +68,7 @@ internal sealed class BlockFlBft : IScheme, ITracksExposure
         _consensus = consensus;
         _devices = world.DevicesOf(task);
         _chain = new Chain(world, $"blockfl-{task.Index}");
+        _period = new BlockPeriod(world);
         Model = task.Learning.InitialModel;
     }
 
@@ -91,9 +93,12 @@ internal sealed class BlockFlBft : IScheme, ITracksExposure
         var updates = await BlockFlSharing.CollectAndExchange(_world, episode, uplinksAreIdle: false);
 
         var informed = devicesAggregate ? await SendToDevices(episode, updates) : null;
+        await _period.Wait();
         var recorded = await Decide(episode, updates, informed);
         if (recorded is not null)
         {
+            _period.Start(_world.Simulator.Now);
+
             // The MEC nodes validate and aggregate the updates of the block. Every device also aggregates them (Kim et
             // al. 2020, step 7). The result is the same, so only the cost of the devices' work is simulated.
             var aggregate = await episode.AggregateAt(episode.MecNodesUp, Model, recorded);

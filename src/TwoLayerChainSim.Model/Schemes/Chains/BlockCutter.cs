@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using TwoLayerChainSim.Model.Schemes.World.Transactions;
 
 namespace TwoLayerChainSim.Model.Schemes.Chains;
 
@@ -61,7 +62,8 @@ internal sealed class BlockCutter(WorldOptions options)
     }
 
     /// <summary>Removes the requests of the next block: the oldest, and the following ones while they fit.</summary>
-    public CutBlock Cut()
+    /// <param name="periodEnd">The time until which the chain's block period has held the block back.</param>
+    public CutBlock Cut(SimTime periodEnd)
     {
         var queue = CollectionsMarshal.AsSpan(_requests)[_first..];
         var count = 1;
@@ -72,7 +74,10 @@ internal sealed class BlockCutter(WorldOptions options)
             count++;
         }
 
-        var block = new CutBlock([.. queue[..count]], SizeBits: options.Chain.BlockHeaderBits + payloadBits);
+        var block = new CutBlock([.. queue[..count]], SizeBits: options.Chain.BlockHeaderBits + payloadBits)
+        {
+            ClosedBy = FindClosingLimit(count, payloadBits, periodEnd),
+        };
         _first += count;
         _queuedBits -= payloadBits;
         if (_first >= Count)
@@ -100,6 +105,22 @@ internal sealed class BlockCutter(WorldOptions options)
         _requests.InsertRange(firstLater < 0 ? _requests.Count : firstLater, block.Requests);
         _queuedBits += block.Requests.Sum(request => request.PayloadBits);
     }
+
+    /// <summary>Returns the limit that closes a block of the oldest requests.</summary>
+    private BlockClosing FindClosingLimit(int count, long payloadBits, SimTime periodEnd)
+    {
+        if (count >= MaxCount)
+        {
+            return BlockClosing.BatchCount;
+        }
+
+        if (count < Count || payloadBits + _requests[^1].PayloadBits > MaxPayloadBits)
+        {
+            return BlockClosing.BlockLimit;
+        }
+
+        return periodEnd > _requests[_first].QueuedAt + BatchTime ? BlockClosing.BlockPeriod : BlockClosing.BatchTime;
+    }
 }
 
 /// <summary>
@@ -109,8 +130,11 @@ internal sealed class BlockCutter(WorldOptions options)
 /// <param name="Part">The task's share of the block; null for another user's transaction.</param>
 internal readonly record struct ChainRequest(SimTime QueuedAt, long PayloadBits, ModelPart? Part)
 {
-    /// <summary>The arrival at the first shard. A relayed transaction is queued later.</summary>
+    /// <summary>The arrival at the leader of the first shard. A relayed transaction is queued later.</summary>
     public SimTime ArrivedAt { get; init; } = QueuedAt;
+
+    /// <summary>A relayed transaction's time on the way to that leader; null for any other request.</summary>
+    public SimDuration? FirstTravel { get; init; }
 
     /// <summary>The index, among the other shards, of the one that commits it next; null for none.</summary>
     public int? Target { get; init; }
@@ -128,6 +152,8 @@ internal sealed record CutBlock(ImmutableArray<ChainRequest> Requests, long Size
 
     /// <summary>True if the block had no room for all waiting requests.</summary>
     public bool IsFull { get; init; }
+
+    public BlockClosing ClosedBy { get; init; }
 
     public int TransactionCount => Requests.Length - Parts.Length;
 }

@@ -67,9 +67,10 @@ internal sealed class ChainCapacity(
         var entries = minCellsOnChain + 1;
         var workers = CheckingBound.CountUsefulWorkers(world.Options, options.Protocol);
 
+        var cycle = _chain.HasBlockPeriod ? "the block period and the time of a decision" : "the time of a decision";
         (string Resource, double SecondsPerBlock)[] limits =
         [
-            ("the time of a decision", MeasureDecisionSeconds() / window),
+            (cycle, (MeasureDecisionSeconds() / window) + _chain.BlockPeriod.TotalSeconds),
             ("the turns of its leaders", leaderChangeSeconds),
             ("the checking of entries", world.Checkers.GetCheckTime(entries).TotalSeconds / workers),
             ("the processors of its members", messagesPerMember * messageSeconds),

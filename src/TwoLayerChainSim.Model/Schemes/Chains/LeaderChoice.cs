@@ -41,7 +41,7 @@ internal static class LeaderChoice
         }
 
         var entriesPerSecond = load.GetRatePerChain(world.Shards) * (1 + load.GetCrossShare(world.Shards));
-        var entriesPerBatchTime = entriesPerSecond * world.Gmuc.BatchTime.TotalSeconds;
+        var entriesPerBatchTime = entriesPerSecond * world.GatheringTime.TotalSeconds;
         var entries = Math.Clamp(entriesPerBatchTime, 1, world.MaxTransactionsPerBlock);
         return (headerBits + (entries * load.SizeBits), entriesPerSecond / entries);
     }

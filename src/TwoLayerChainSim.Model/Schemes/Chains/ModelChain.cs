@@ -29,6 +29,7 @@ internal sealed class ModelChain : Chain, ILoadedChain
     private readonly int _window;
 
     private readonly BlocksInFlight _blocksInFlight;
+    private bool _isPausing;
 
     /// <summary>The block that the next leader must receive before it can propose; null if it need not wait.</summary>
     private BlockInFlight? _awaitedByNextLeader;
@@ -52,6 +53,7 @@ internal sealed class ModelChain : Chain, ILoadedChain
         Nodes = [.. Certified.MecNodes!];
         Sites = sites;
         Protocol = protocol;
+        Period = new(world);
         Leaders = new(world.Options.GetLeaderOrder(protocol));
         _backboneNodes = [.. Nodes.Select(world.BackboneNode)];
 
@@ -60,8 +62,8 @@ internal sealed class ModelChain : Chain, ILoadedChain
         var committee = ConsensusCatalog.FindCommittee(protocol);
         Quorum = new(Nodes[..committee.Voters(Nodes.Length)], committee.Quorum(Nodes.Length));
         var isChained = committee.ChainedBlocks > 0 && world.Shared is not null
-            && world.Options.Gmuc.Window != 1 && Nodes.Length > 1;
-        _window = world.Options.Gmuc.Window ?? (isChained ? int.MaxValue : committee.Window);
+            && world.Options.BlockWindow != 1 && Nodes.Length > 1;
+        _window = world.Options.BlockWindow ?? (isChained ? int.MaxValue : committee.Window);
         var blocksAtFullLoad = isChained ? Math.Min(_window, committee.ChainedBlocks) : _window;
         _blocksInFlight = new BlocksInFlight(world.Simulator, _window, blocksAtFullLoad);
         _pipeline = isChained ? new BlockPipeline(world.Simulator, DecideBlock, skipTurn: () => _turn++) : null;
@@ -95,6 +97,8 @@ internal sealed class ModelChain : Chain, ILoadedChain
 
     /// <inheritdoc/>
     public string Protocol { get; }
+
+    public BlockPeriod Period { get; }
 
     /// <summary>
     /// The source of other users' (background) transactions, which queue for blocks together with the parts. It is null
@@ -169,14 +173,19 @@ internal sealed class ModelChain : Chain, ILoadedChain
     /// <summary>Decides on a block of waiting requests, if a block is due and the chain is ready for it.</summary>
     private async Task DecideBlock()
     {
-        var isReady = _blocksInFlight.HasRoom && _awaitedByNextLeader is null
+        var isReady = _blocksInFlight.HasRoom && _awaitedByNextLeader is null && !_isPausing
             && (_pipeline?.TakesBlock(_blocksInFlight.Count) ?? true);
         if (!isReady || !_cutter.IsBlockDue(World.Simulator.Now) || World.TransactionMeter is { AbandonsQueues: true })
         {
             return;
         }
 
-        var cut = _cutter.Cut();
+        // The block is cut only afterwards, so that it takes what arrives meanwhile.
+        _isPausing = true;
+        await Period.Wait();
+        _isPausing = false;
+
+        var cut = _cutter.Cut(Period.End);
         Background?.SetBatchTimer();
         var parts = cut.Parts;
         var use = parts.IsEmpty
@@ -192,6 +201,7 @@ internal sealed class ModelChain : Chain, ILoadedChain
         var isOrphaned = !await inFlight.WaitForTurn();
         if (block is not null)
         {
+            Period.Start(World.Simulator.Now);
             foreach (var (part, entries) in SplitEntries(block, parts))
             {
                 part.ReadDecision(block, entries);
@@ -309,7 +319,7 @@ internal sealed class ModelChain : Chain, ILoadedChain
             InFlight = inFlight,
             IsOnlyBlockInFlight = _blocksInFlight.Count == 1 && _pipeline is null,
             Pipeline = _pipeline,
-            Watch = _pipeline is null && World.Options.Transactions.Total > 0
+            Watch = _pipeline is null && World.Options is { Transactions.Total: > 0, Chain.HasBlockPeriod: false }
                 ? WatchQuorum(inFlight, leader, episode.IsUp(nextLeader) ? Nodes.IndexOf(nextLeader) : null)
                 : null,
             FurtherCheck = block => AuditParts(block, parts),

@@ -14,6 +14,8 @@ internal interface ILoadedChain : ISharedChain
 
     long ProofBits { get; }
 
+    BlockPeriod Period { get; }
+
     TransactionStream? Background { get; }
 
     int FindRunningLeader(Episode episode);
@@ -68,7 +70,7 @@ internal sealed class TransactionStream(
     private ChainCounters _ofBlocks = new();
     private long _queued;
     private int _relaysInTransit;
-    private int _queueLimit = FirstQueueLimit;
+    private int _queueLimit = ComputeFirstLimit(world.Options);
 
     /// <summary>The commits until the latest rejection; null if there was none at the present limit.</summary>
     private long? _commitsAtOverflow;
@@ -87,6 +89,8 @@ internal sealed class TransactionStream(
     public SimDuration ExchangeTime { get; private set; }
 
     private string ChainName => chain.Certified.Chain.Name;
+
+    private TransactionTravel Travel => field ??= new(world, chain.Sites);
 
     private ILoadedChain[] OtherShards => field ??= [.. world.Shared!.Chains.OfType<ILoadedChain>().Except([chain])];
 
@@ -159,6 +163,7 @@ internal sealed class TransactionStream(
         {
             Blocks = _ofBlocks.Blocks + 1,
             FullBlocks = _ofBlocks.FullBlocks + (block.IsFull ? 1 : 0),
+            Closings = _ofBlocks.Closings.SetItem((int)block.ClosedBy, _ofBlocks.Closings[(int)block.ClosedBy] + 1),
         };
         if (stored is null)
         {
@@ -166,21 +171,27 @@ internal sealed class TransactionStream(
             return;
         }
 
+        var leader = stored.Header.Proposer;
+        var travel = Travel.GetMeanTime(leader, Episode!);
         foreach (var transaction in block.Transactions)
         {
-            CountCommit(transaction);
+            CountCommit(transaction, travel);
         }
 
-        var leader = stored.Header.Proposer;
         var rate = world.Backbone.BroadcastRate(world.BackboneNode(leader), chain.Nodes.Select(world.BackboneNode));
         _ofBlocks = _ofBlocks with
         {
             StoredAtSeconds = world.Simulator.Now.TotalSeconds,
             SendingSeconds = _ofBlocks.SendingSeconds + (block.SizeBits / rate),
         };
-        Relay(block, leader);
+        Relay(block, leader, travel);
         WidenQueueAfterBurst();
     }
+
+    /// <summary>Returns the first limit of a queue. During a block period, it also holds the next block.</summary>
+    private static int ComputeFirstLimit(WorldOptions options) => options.Chain.HasBlockPeriod
+        ? (int)Math.Min(FirstQueueLimit + options.MaxTransactionsPerBlock, MaxQueueLimit)
+        : FirstQueueLimit;
 
     /// <summary>Doubles the limit of a queue that overflowed only for a while, as during an exchange.</summary>
     /// <remarks>Under overload, the overflow goes on while the chain works off half of its queue.</remarks>
@@ -203,8 +214,10 @@ internal sealed class TransactionStream(
 
         // Shards that start together would cut their blocks in step, which shifts the latency of relays.
         var offset = _options.Total > 0 ? world.Streams.Stream($"transaction-start-{ChainName}").NextDouble() : 0;
-        var blockSeconds = Math.Min(cutter.BatchTime.TotalSeconds, world.Options.MaxTransactionsPerBlock / rate);
+        var fillSeconds = Math.Min(cutter.BatchTime.TotalSeconds, world.Options.MaxTransactionsPerBlock / rate);
+        var blockSeconds = Math.Max(fillSeconds, world.Options.Chain.BlockPeriod.TotalSeconds);
         var start = world.Simulator.Now + SimDuration.FromSeconds(offset * blockSeconds);
+        chain.Period.Start(start);
 
         // The time since the start, in units of the mean gap between arrivals. Each gap adds 1, or an exponential draw
         // with mean 1. Only the sum is rounded to clock ticks, so rounding errors do not accumulate.
@@ -286,7 +299,7 @@ internal sealed class TransactionStream(
     }
 
     /// <summary>Sends each target's leader one message: its transactions and the proof of their block.</summary>
-    private void Relay(CutBlock block, int leader)
+    private void Relay(CutBlock block, int leader, SimDuration travel)
     {
         var crossing = block.Transactions.Where(transaction => transaction.Target is not null);
         foreach (var message in crossing.GroupBy(transaction => transaction.Target!.Value))
@@ -295,24 +308,27 @@ internal sealed class TransactionStream(
             var receiver = world.BackboneNode(target.FindRunningLeader(Episode!));
             var sizeBits = chain.ProofBits + message.Sum(transaction => transaction.PayloadBits);
             target.Background!._relaysInTransit += message.Count();
-            var arrival = new CallbackHandler(() => target.Background!.ReceiveRelay(message));
+            var arrival = new CallbackHandler(() => target.Background!.ReceiveRelay(message, travel));
             world.Backbone.SendOver(RelayConnection, world.BackboneNode(leader), receiver, sizeBits, arrival, token: 0);
         }
     }
 
     /// <summary>Queues relayed transactions. None is rejected, because its first shard has committed it.</summary>
-    private void ReceiveRelay(IEnumerable<ChainRequest> relayed)
+    private void ReceiveRelay(IEnumerable<ChainRequest> relayed, SimDuration firstTravel)
     {
         _relaysInTransit -= relayed.Count();
-        Submit([.. relayed.Select(transaction => transaction with { QueuedAt = world.Simulator.Now, Target = null })]);
+        var now = world.Simulator.Now;
+        Submit([.. relayed.Select(entry => entry with { QueuedAt = now, Target = null, FirstTravel = firstTravel })]);
     }
 
-    private void CountCommit(ChainRequest transaction)
+    private void CountCommit(ChainRequest transaction, SimDuration travel)
     {
-        Counts = Counts.Add(TransactionCounts.CountCommit((world.Simulator.Now - transaction.QueuedAt).TotalSeconds));
+        // A relay has come in a message to the leader, not from a user of this shard.
+        var travelInShard = transaction.FirstTravel is null ? travel : SimDuration.Zero;
+        Counts = Counts.Add(TransactionCounts.CountCommit(world.Simulator.Now - transaction.QueuedAt, travelInShard));
         if (transaction.Target is null)
         {
-            meter.CountCommit(transaction.ArrivedAt);
+            meter.CountCommit(transaction.ArrivedAt, transaction.FirstTravel ?? travel);
         }
     }
 

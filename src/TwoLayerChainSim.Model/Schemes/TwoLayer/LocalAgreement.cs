@@ -18,7 +18,7 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
     /// <summary>Maximum number of mining races, or of mined blocks, before a proposal is given up.</summary>
     private const int MaxMiningAttempts = 1_000;
 
-    private bool UsesProofOfWork => ConsensusCatalog.Find(options.LocalConsensus).Committee is null;
+    public bool UsesProofOfWork => ConsensusCatalog.Find(options.LocalConsensus).Committee is null;
 
     /// <summary>The rate of a D2D channel at 1 bit/s/Hz; null without D2D.</summary>
     private double? D2dRate => world.Options.D2d.Enabled ? world.D2d.GetOptions(cell).ChannelBandwidthHz : null;

@@ -66,6 +66,7 @@ public sealed record ChainOptions
 {
     internal const double UsualPatience = 2;
     internal const string LeaderKey = "consensus.leader";
+    internal const string PeriodKey = "consensus.block-period";
 
     [Setting("Time to process a received consensus message, first come first served at each node",
         "[P] without it a larger committee is not slower", "0 t", "10000 t")]
@@ -90,6 +91,13 @@ public sealed record ChainOptions
 
     [Setting("Time to store a block at one node", "Feng 2022, Simulation setting: definition of t", "0 t", "10000 t")]
     public double StoreUnits { get; init; } = 1;
+
+    [Setting(
+        "Time after a voting chain's last commit before it proposes again, one block at a time; 0 s for none",
+        "CometBFT, timeout_commit: 1 s; Besu, blockperiodseconds: 2 to 5 s", "0 s", "1 h")]
+    public SimDuration BlockPeriod { get; init; }
+
+    internal bool HasBlockPeriod => BlockPeriod > SimDuration.Zero;
 
     [Setting("Size of a block without its transactions", "Kim 2020, Sec. IV", "0 bit", "1 GB", Unit = "kbit")]
     public long BlockHeaderBits { get; init; } = 200_000;

@@ -24,9 +24,11 @@ internal static class EpisodeCauses
 
     internal static Cause WaitedForTransactions { get; } = new("a block waited for more transactions");
 
+    internal static Cause WaitedForPeriod { get; } = new("a chain paused after its last commit");
+
     /// <summary>The waits that end at a given time, so that a rerun must not shorten them.</summary>
     internal static ImmutableArray<Cause> FixedWaits { get; } =
-        [NobodyConnected, NobodyOnline, WaitedForTasks, WaitedForTransactions];
+        [NobodyConnected, NobodyOnline, WaitedForTasks, WaitedForTransactions, WaitedForPeriod];
 
     internal static Cause WaitedToMine { get; } =
         new("the miners waited before mining", With: "the miners' wait (blockfl.wait)");

@@ -16,6 +16,7 @@ internal static class SharedKeys
     [
         .. Blocks, "consensus.vote-size", "consensus.entry-processing", "consensus.workers", "consensus.stake-skew",
         "consensus.view-timeout", "consensus.view-growth", "consensus.views-max", "consensus.patience",
+        ChainOptions.PeriodKey,
     ];
 
     /// <summary>A chain whose committee consists of MEC nodes.</summary>

@@ -187,6 +187,12 @@ public sealed record WorldOptions
     /// <summary>The most background transactions in a block, by its size and by its count.</summary>
     internal long MaxTransactionsPerBlock => Math.Min(Gmuc.MaxRequestsPerBlock, TransactionsInBlockLimit);
 
+    /// <summary>The blocks that a chain of MEC nodes decides concurrently; null to leave it to the protocol.</summary>
+    internal int? BlockWindow => Chain.HasBlockPeriod ? 1 : Gmuc.Window;
+
+    /// <summary>The time in which a block that has room gathers transactions.</summary>
+    internal SimDuration GatheringTime => SimDuration.Max(Gmuc.BatchTime, Chain.BlockPeriod);
+
     /// <summary>Minimum number of validators of a chain in the global layer.</summary>
     internal int ValidatorsPerChain => Gmuc.CountValidators(ChainSize);
 

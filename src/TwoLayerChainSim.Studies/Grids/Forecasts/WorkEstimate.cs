@@ -187,7 +187,8 @@ internal readonly record struct WorkEstimate(double Events, double TrainedSample
         var world = scenario.Settings.World;
         var perBlock = committees.Where(group => group.Kind.Layer == ChainLayers.Global)
             .Sum(group => EstimateCommitteeEvents(scenario, group));
-        var blocks = Math.Min(BlocksPerSecond, world.Transactions.Total / world.Shards);
+        var mostBlocks = Math.Min(BlocksPerSecond, 1 / world.Chain.BlockPeriod.TotalSeconds);
+        var blocks = Math.Min(mostBlocks, world.Transactions.Total / world.Shards);
         return TransactionMeter.ComputeLengthSeconds(world)
             * ((EventsPerArrival * world.Transactions.Total) + (blocks * perBlock));
     }

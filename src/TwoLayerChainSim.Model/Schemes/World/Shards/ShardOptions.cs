@@ -81,7 +81,8 @@ public sealed record ShardOptions
     public long BlockLimitBits { get; init; } = 16_000_000;
 
     [Setting("Blocks that a chain of MEC nodes decides concurrently; auto uses what its protocol is built for",
-        "Castro & Liskov 1999, Sec. 4.2: watermarks; Hyperledger Fabric, MaxInflightBlocks", 1, 1000, Unset = "auto")]
+        "Castro & Liskov 1999, Sec. 4.2: watermarks; Hyperledger Fabric, MaxInflightBlocks", 1, 1000, Unset = "auto",
+        When = "consensus.block-period=0")]
     public int? Window { get; init; }
 
     [Setting("How long a block that has room waits for more tasks or transactions",

@@ -18,7 +18,7 @@ internal static class BottleneckFinder
     public static ChainLimit Find(WorldOptions world, ISharedChain chain, ChainPeriod period, double linkUtilisation)
     {
         var protocol = ConsensusCatalog.FindCommittee(chain.Protocol);
-        var window = protocol.ChainedBlocks > 0 ? 1 : world.Gmuc.Window ?? protocol.Window;
+        var window = protocol.ChainedBlocks > 0 ? 1 : world.BlockWindow ?? protocol.Window;
         var checking = period.Rate * CheckingBound.GetSecondsPerCheck(world)
             / CheckingBound.CountUsefulWorkers(world, chain.Protocol);
         if (checking >= FullUtilisation)
@@ -51,12 +51,14 @@ internal static class BottleneckFinder
             waiting = ChainLimit.DisturbedVotes;
         }
 
+        var pauses = period.Blocks * world.Chain.BlockPeriod.TotalSeconds / period.Seconds;
         (ChainLimit Limit, double Share)[] shares =
         [
             (ChainLimit.Checking, checking),
             (hasMostlyHeaders && period.IsSaturated ? ChainLimit.BlockSize : ChainLimit.LeadersLink, link),
             (ChainLimit.BlockSize, overhead),
-            (waiting, isSequential ? 1 - checking - link - overhead : BindingUtilisation),
+            (ChainLimit.BlockPeriod, period.IsSaturated ? pauses : 0),
+            (waiting, isSequential ? 1 - checking - link - overhead - pauses : BindingUtilisation),
         ];
         return shares.MaxBy(one => one.Share).Limit;
     }

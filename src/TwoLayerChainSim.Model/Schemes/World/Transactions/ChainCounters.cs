@@ -18,6 +18,9 @@ internal sealed record ChainCounters
     /// <summary>The blocks that had no room for all waiting entries.</summary>
     public long FullBlocks { get; init; }
 
+    /// <summary>The blocks that each <see cref="BlockClosing"/> has closed.</summary>
+    public ImmutableArray<long> Closings { get; init; } = [.. Enum.GetValues<BlockClosing>().Select(_ => 0L)];
+
     public long FailedLeaders { get; init; }
 
     /// <summary>The time of the votes that faults have made slow.</summary>
@@ -70,4 +73,6 @@ internal sealed record ChainPeriod(ChainCounters Start, ChainCounters End)
     public double DisturbedShare => (End.DisturbedSeconds - Start.DisturbedSeconds) / Seconds;
 
     public bool HasFailedLeaders => End.FailedLeaders > Start.FailedLeaders;
+
+    public long CountBlocks(BlockClosing limit) => End.Closings[(int)limit] - Start.Closings[(int)limit];
 }

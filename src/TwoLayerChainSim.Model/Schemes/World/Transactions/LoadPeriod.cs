@@ -43,8 +43,11 @@ internal sealed class LoadPeriod(List<LoadCheckpoint> checkpoints, int first, in
 
     public long Arrivals => checkpoints[last].Arrivals - checkpoints[first].Arrivals;
 
-    /// <summary>The mean time until confirmation; NaN if there was none.</summary>
+    /// <summary>The mean time from the first leader's queue until confirmation; NaN if there was none.</summary>
     public double LatencySeconds => Confirmed.MeanLatencySeconds;
+
+    /// <summary>The same with the way to that leader.</summary>
+    public double UserLatencySeconds => Confirmed.MeanUserLatencySeconds;
 
     /// <summary>The share of the stored entries that confirmed a transaction. The others were relayed.</summary>
     public double ConfirmedShare =>
@@ -59,6 +62,11 @@ internal sealed class LoadPeriod(List<LoadCheckpoint> checkpoints, int first, in
     public LoadPeriod FirstHalf => field ??= GetPart(0, parts: 2);
 
     public LoadPeriod SecondHalf => field ??= GetPart(1, parts: 2);
+
+    /// <summary>The limit that closed the most blocks; null without a block.</summary>
+    public BlockClosing? ClosedBy => Chains.Any(chain => chain.Blocks > 0)
+        ? Enum.GetValues<BlockClosing>().MaxBy(limit => Chains.Sum(chain => chain.CountBlocks(limit)))
+        : null;
 
     public bool HasDropped => Chains.Any(chain => chain.Entries.Dropped > 0);
 

@@ -5,7 +5,7 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
 {
     private const double MinSeconds = 4;
 
-    /// <summary>The batch times, and the gaps between arrivals, that a measurement lasts at least.</summary>
+    /// <summary>The batch times, block periods and gaps between arrivals that a measurement lasts at least.</summary>
     private const int MinIntervals = 20;
 
     /// <summary>The blocks of each chain from which a rate is measured.</summary>
@@ -87,7 +87,7 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
     {
         // Unlike a total, transactions.rate has no lower limit that would bound its gaps.
         var gap = options.Transactions.Total > 0 ? 1 / options.Transactions.GetRatePerChain(options.Shards) : 0;
-        return Math.Max(MinSeconds, MinIntervals * Math.Max(gap, options.Gmuc.BatchTime.TotalSeconds));
+        return Math.Max(MinSeconds, MinIntervals * Math.Max(gap, options.GatheringTime.TotalSeconds));
     }
 
     public void AddChain(ISharedChain chain, Func<ChainCounters> read) => _chains.Add((chain, read));
@@ -95,8 +95,9 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
     public void CountArrival() => _arrivals++;
 
     /// <summary>Counts a transaction that its last shard has just stored.</summary>
-    public void CountCommit(SimTime arrivedAt) =>
-        _confirmed = _confirmed.Add(TransactionCounts.CountCommit((simulator.Now - arrivedAt).TotalSeconds));
+    /// <param name="travel">Its time on the way to the leader of its first shard, before it arrived there.</param>
+    public void CountCommit(SimTime arrivedAt, SimDuration travel) =>
+        _confirmed = _confirmed.Add(TransactionCounts.CountCommit(simulator.Now - arrivedAt, travel));
 
     /// <summary>Adds the running episode, whose queue has overflowed, and its aftermath to the warm-up.</summary>
     public void ProlongWarmUp() => MinWarmUpEpisodes = Checkpoints.Count + EpisodesAfterBurst;
@@ -136,10 +137,11 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
 
         if (!IsOverloaded(period))
         {
-            double? latency = double.IsNaN(period.LatencySeconds) ? null : period.LatencySeconds;
+            double? latency = double.IsNaN(period.UserLatencySeconds) ? null : period.UserLatencySeconds;
             var hasDropped = Checkpoints[^1].Chains.Any(chain => chain.Entries.Dropped > 0);
             return new(Offered, period.Arrivals / period.Seconds, latency, IsOverloaded: false, hasDropped)
             {
+                ClosedBy = period.ClosedBy,
                 IsDuringTemporaryFault = HasEndedDuringFault,
                 LatencyErrorSeconds = period.EstimateLatencyError(),
                 HasDriftingLatency = _chains.Count > 1
@@ -157,6 +159,7 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
         {
             // A chain with room in its blocks is short of entries, because they wait on the links.
             Capacity = slowest.IsSaturated ? LimitRate(_chains.Count * slowest.Rate * balancedShare) : committed,
+            ClosedBy = period.ClosedBy,
             Bottleneck = BottleneckFinder.Find(options, _chains[index].Chain, slowest, link.Utilisation),
             FullLink = link.Utilisation >= BottleneckFinder.BindingUtilisation ? link.Name : null,
         };
@@ -211,7 +214,7 @@ internal sealed class TransactionMeter(Simulator simulator, WorldOptions options
     /// <summary>Random arrivals at a busy chain cause rare long queues, which a short period may miss.</summary>
     private bool HasRandomQueues(LoadPeriod period) => options.Transactions.Arrivals == TransactionArrivals.Poisson
         && (period.Chains.Any(chain => chain.FullBlocks > 0)
-            || period.LatencySeconds > QueueingLatency * options.Gmuc.BatchTime.TotalSeconds);
+            || period.LatencySeconds > QueueingLatency * options.GatheringTime.TotalSeconds);
 
     /// <summary>Likewise, a short period may miss the timeouts after lost messages or a faulty drawn leader.</summary>
     private bool HasRandomTimeouts() => FaultRecurrence.HasRandomTimeouts(options, nodes);

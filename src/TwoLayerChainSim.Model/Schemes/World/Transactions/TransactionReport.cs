@@ -14,12 +14,24 @@ internal enum ChainLimit
 
     /// <summary>Faults delay the votes, mostly without a change of leader.</summary>
     DisturbedVotes,
+    BlockPeriod,
+}
+
+/// <summary>The limit that closes a block. The journal stores these values.</summary>
+internal enum BlockClosing
+{
+    BatchTime,
+    BatchCount,
+    BlockLimit,
+
+    /// <summary>The block had room and was past its batch time, but had to wait for the block period.</summary>
+    BlockPeriod,
 }
 
 /// <summary>What all chains of a run did with their background transactions. The journal stores it.</summary>
 /// <param name="Offered">The arrivals per second.</param>
 /// <param name="Committed">The commits per second. A relayed transaction counts once.</param>
-/// <param name="LatencySeconds">The mean time from arrival to the last storage; null under overload.</param>
+/// <param name="LatencySeconds">The mean time from a user's site to the last storage; null under overload.</param>
 /// <param name="HasDropped">Without overload, the drops were in the warm-up.</param>
 internal sealed record TransactionReport(
     double Offered, double Committed, double? LatencySeconds, bool IsOverloaded, bool HasDropped)
@@ -29,6 +41,9 @@ internal sealed record TransactionReport(
 
     /// <summary>The limit of that chain; null without overload.</summary>
     public ChainLimit? Bottleneck { get; init; }
+
+    /// <summary>The limit that closed the most blocks; null without a block.</summary>
+    public BlockClosing? ClosedBy { get; init; }
 
     /// <summary>The standard error of the latency; null if a short run has sufficed, and under overload.</summary>
     public double? LatencyErrorSeconds { get; init; }
