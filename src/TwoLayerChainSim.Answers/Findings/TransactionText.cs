@@ -150,8 +150,9 @@ internal static class TransactionText
             ? $"{ReadableUnit.Format(world.Gmuc.BlockLimitBits / 8.0, "B")} (gmuc.block-limit)"
             : FormatRate(world.Gmuc.BatchCount);
         var arrivals = world.Transactions.Arrivals == TransactionArrivals.Even ? "evenly" : "at random";
-        return FormattableString.Invariant(
-            $" They arrive {arrivals}; blocks close at {limit} or after {world.Gmuc.BatchTime.TotalSeconds:0.###} s.");
+        var time = FormattableString.Invariant($"{world.Gmuc.BatchTime.TotalSeconds:0.###} s");
+        var pause = world.Chain.HasBlockPeriod ? ", but not within the block period" : string.Empty;
+        return $" They arrive {arrivals}; blocks close at {limit} or after {time}{pause}.";
     }
 
     private static string DescribeRelays(WorldOptions[] worlds)

@@ -113,7 +113,7 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
                 survey.Runs > 0 ? PlanWords.NameOutage(study) : null,
                 survey.Runs > 1 ? "means ± 95 % intervals" : null,
                 showsLearning ? "rates of all tasks" : null,
-                study.HasTotalLoad ? "bound on checked transactions" : null,
+                study.HasTotalLoad ? NameBound() : null,
                 study.HasAttackers ? $"risk with {sites}" : null,
             ];
             return ResultTable.Of(
@@ -209,6 +209,9 @@ internal sealed class ShardTables(PlanStudy study, SurveyDecision survey, PlanCa
         new($"{name}_ci95_low", "number", "Lower end of its 95 % interval.", row => estimate(row).Low),
         new($"{name}_ci95_high", "number", "Upper end of that interval.", row => estimate(row).High),
     ];
+
+    private string NameBound() =>
+        study.Scenario.Settings.World.Chain.HasBlockPeriod ? "bound on transactions" : "bound on checked transactions";
 
     private static double? FindBound(PlanCandidate row) =>
         row.Load is { Bound: < double.PositiveInfinity } load ? load.Bound : null;

@@ -2,14 +2,18 @@ using TwoLayerChainSim.Model.Schemes.World;
 
 namespace TwoLayerChainSim.Model.Schemes.Chains;
 
-/// <summary>The pause of a voting chain after each commit. Its creation counts as the first.</summary>
+/// <summary>The pause of a voting chain after each commit.</summary>
 /// <remarks>A chain waits before it starts a consensus run, so no timer of that run covers the pause.</remarks>
-internal sealed class BlockPeriod(SimulatedWorld world)
+/// <param name="hasJustCommitted">True for a chain that has recorded its task just before the first episode.</param>
+internal sealed class BlockPeriod(SimulatedWorld world, bool hasJustCommitted = true)
 {
     /// <summary>The earliest time of the next proposal.</summary>
-    public SimTime End { get; private set; } = world.Simulator.Now + world.Options.Chain.BlockPeriod;
+    public SimTime End { get; private set; } =
+        hasJustCommitted ? world.Simulator.Now + world.Options.Chain.BlockPeriod : SimTime.Zero;
 
-    public bool IsOver => world.Simulator.Now >= End;
+    public SimDuration Remaining => SimTime.Max(End, world.Simulator.Now) - world.Simulator.Now;
+
+    public void Prolong(SimDuration extra) => End += extra;
 
     /// <summary>Starts the pause, as after a commit at the given time.</summary>
     public void Start(SimTime committedAt)
@@ -23,9 +27,9 @@ internal sealed class BlockPeriod(SimulatedWorld world)
     /// <summary>Waits until the chain may propose.</summary>
     public async Task Wait()
     {
-        while (!IsOver)
+        while (Remaining > SimDuration.Zero)
         {
-            await world.Simulator.Delay(End - world.Simulator.Now, EpisodeCauses.WaitedForPeriod);
+            await world.Simulator.Delay(Remaining, EpisodeCauses.WaitedForPeriod);
         }
     }
 }

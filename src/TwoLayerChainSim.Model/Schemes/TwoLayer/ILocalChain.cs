@@ -32,4 +32,9 @@ internal interface ILocalChain
     /// </returns>
     Task<LocalRecord?> Record(
         Episode episode, GlobalModel model, CellSelection selection, ImmutableArray<LocalUpdate> updates);
+
+    /// <summary>Delays the end of the chain's current block period, if it has one.</summary>
+    void ProlongPause(SimDuration extra)
+    {
+    }
 }

@@ -1,6 +1,4 @@
-using TwoLayerChainSim.Tests.Questions;
-
-namespace TwoLayerChainSim.Tests.EndToEnd.Results;
+namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>What answers say about the way of a transaction into a block.</summary>
 [Trait("Category", "EndToEnd")]

@@ -52,7 +52,8 @@ internal static class ShardFigure
         var axis = new FigureAxis("transactions_bound", "Bound", "1/s") { Lowest = 0, TargetName = "offered:" };
         var bounds = rows.Select(row => ((double)row.Shards, row.Load!.Bound));
         var curve = CurveChart.Curve("bound", color: 0, CurveLine.Solid, bounds).WithLabel("Bound");
-        var panel = CreatePanel("(a) Transactions that can be checked", axis, curve);
+        var work = rows[0].Load!.HasBlockPeriod ? "committed" : "checked";
+        var panel = CreatePanel($"(a) Transactions that can be {work}", axis, curve);
         return panel with { Targets = [rows[0].Load!.Offered] };
     }
 

@@ -54,13 +54,23 @@ public class BlockPeriodTests
     }
 
     [Fact]
-    public void A_mined_local_chain_leaves_the_wait_to_the_global_chain()
+    public void Voting_local_chains_pause_too_but_mined_ones_do_not()
     {
-        var voted = SchemeRuns.Run("two-layer", Paused).First.Delay;
-        var mined = SchemeRuns.Run("two-layer", [.. Paused, "two-layer.lmuc-consensus=pow"]).First.Delay;
+        // Only devices are slow to vote, so the local chains set the pace.
+        string[] settings = [.. Paused, "consensus.device-processing=50"];
+        var voted = SchemeRuns.Run("two-layer", settings).Last.Delay;
+        var mined = SchemeRuns.Run("two-layer", [.. settings, "two-layer.lmuc-consensus=pow"]).Last.Delay;
 
-        Assert.InRange(voted.LocalChain.TotalSeconds, Seconds / 2, Seconds + 1);
-        Assert.InRange(mined.GlobalChain.TotalSeconds, Seconds / 2, Seconds + 1);
+        Assert.InRange(voted.LocalChain.TotalSeconds, Seconds / 2, voted.Total.TotalSeconds);
+        Assert.InRange(mined.GlobalChain.TotalSeconds, Seconds / 2, mined.Total.TotalSeconds);
+    }
+
+    [Fact]
+    public void The_second_episode_of_two_layer_is_that_of_a_long_run()
+    {
+        var run = SchemeRuns.Run("two-layer", [.. Paused, "consensus.device-processing=50", "episodes=40"]);
+
+        Assert.Equal(run.Last.Delay.Total.TotalSeconds, run.Reports[1].Delay.Total.TotalSeconds, tolerance: 0.3);
     }
 
     [Fact]
