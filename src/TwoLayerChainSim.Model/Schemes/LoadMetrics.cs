@@ -64,7 +64,7 @@ internal static class LoadMetrics
 
     internal static readonly Metric<LoadReport> ConfirmationLatency = new(
         "confirmation_latency", "s",
-        "Mean time from a transaction's arrival until its last shard has stored it; empty under overload.",
+        "Mean time from a transaction's arrival at a site until its last shard has stored it; empty under overload.",
         report => report.TotalLoad is { } load ? load.LatencySeconds ?? double.NaN : null);
 
     internal static readonly Metric<LoadReport> TransactionsOverloaded = new(

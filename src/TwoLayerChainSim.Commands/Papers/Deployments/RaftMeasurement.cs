@@ -55,7 +55,12 @@ internal sealed record RaftMeasurement(
         var blocks = run.World.MecChains.OfType<Chain>().First().Certified.Chain.Blocks;
         var pauses = blocks.Zip(blocks.Skip(1), (block, next) => (next.Header.Time - block.Header.Time).TotalSeconds);
         var load = run.Load!.TotalLoad!;
-        var value = IsThroughput ? load.Committed : IsGap ? pauses.Max() : load.LatencySeconds ?? double.NaN;
+        var entries = run.Load.Transactions!.Value;
+
+        // A run lets users write at all members, so clients at the leader save that way.
+        var savedSeconds = Clients == "leader" ? entries.TotalTravelSeconds / entries.Committed : 0;
+        var latency = load.LatencySeconds - savedSeconds ?? double.NaN;
+        var value = IsThroughput ? load.Committed : IsGap ? pauses.Max() : latency;
         return (value, pauses.Count(seconds => seconds >= TimeoutSeconds));
     }
 }

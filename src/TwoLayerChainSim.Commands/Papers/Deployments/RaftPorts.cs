@@ -20,7 +20,7 @@ internal sealed class RaftPorts() : Reproduction(
             $"{RaftMeasurement.File} has the measurements. Each row is one run with `consensus.leader: auto` and "
                 + "entries of 4 kB. Nothing is fitted.",
             "A simulated latency ends when all members have the entry, whereas etcd answers after a majority. It "
-                + "lacks the way from another member to the leader.");
+                + "includes the way to the leader only where the writes arrive at all members.");
     }
 
     private static Claim CreateClaim(Outcome outcome)

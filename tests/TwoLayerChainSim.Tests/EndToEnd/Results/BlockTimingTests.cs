@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>What answers say about the way of a transaction into a block.</summary>
@@ -51,7 +53,8 @@ public class BlockTimingTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var plan = Ask($"plan {Deployment} --deadline 1.9s --quick");
 
         Assert.Equal(4, plan.Result.ExitCode);
-        Assert.InRange(plan.Measure("delay") / steady.Measure("delay"), 0.9, 1.1);
+        var planned = double.Parse(Regex.Match(plan.Text, @"as planned ([\d.]+) s").Groups[1].Value);
+        Assert.InRange(planned / steady.Measure("delay"), 0.97, 1.05);
     }
 
     [Fact]

@@ -59,7 +59,7 @@ public class BlockPeriodTests
         // Only devices are slow to vote, so the local chains set the pace.
         string[] settings = [.. Paused, "consensus.device-processing=50"];
         var voted = SchemeRuns.Run("two-layer", settings).Last.Delay;
-        var mined = SchemeRuns.Run("two-layer", [.. settings, "two-layer.lmuc-consensus=pow"]).Last.Delay;
+        var mined = SchemeRuns.Run("two-layer", [.. settings, "two-layer.lmuc-consensus=pow", "episodes=2"]).Last.Delay;
 
         Assert.InRange(voted.LocalChain.TotalSeconds, Seconds / 2, voted.Total.TotalSeconds);
         Assert.InRange(mined.GlobalChain.TotalSeconds, Seconds / 2, mined.Total.TotalSeconds);
