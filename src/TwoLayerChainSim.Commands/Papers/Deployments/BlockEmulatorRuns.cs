@@ -11,7 +11,6 @@ internal sealed class BlockEmulatorRuns() : Reproduction(
 
     /// <summary>Each shard of BlockEmulator stores at most 2,000 entries every 5 s, which is 2.5 ms for each.</summary>
     private const string Scenario = """
-        environment: metro-5g
         episodes: 2
         load: {tasks: 1, task-cells: 0}
         network: {mec-nodes: 16, devices-per-mec: 1}
@@ -48,7 +47,7 @@ internal sealed class BlockEmulatorRuns() : Reproduction(
     {
         // Nothing trains, so the user's images do not apply.
         var scenario = (settings with { Data = null }).ReadScenario(
-            Scenario, "reproduce.yaml", row.Division,
+            Scenario, "reproduce.yaml", "environment=metro-5g", row.Division,
             FormattableString.Invariant($"transactions.cross-shard={row.CrossShare}"));
         var run = new RunFactory(scenario, data: null).Create(replication: 0);
         run.Execute(CancellationToken.None);

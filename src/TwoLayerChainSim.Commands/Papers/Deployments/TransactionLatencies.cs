@@ -15,7 +15,6 @@ internal sealed class TransactionLatencies() : Reproduction(
 
     /// <summary>Checks and storage are free, and the learning task is as small as it can be.</summary>
     private const string Scenario = """
-        environment: metro-5g
         scheme: flchain
         episodes: 2
         load: {tasks: 1, task-cells: 0}
@@ -65,7 +64,7 @@ internal sealed class TransactionLatencies() : Reproduction(
     {
         string[] keys =
         [
-            $"flchain.consensus={row.Protocol}", $"network.mec-nodes={row.Replicas}",
+            "environment=metro-5g", $"flchain.consensus={row.Protocol}", $"network.mec-nodes={row.Replicas}",
             $"transactions.total={row.PerSecond}", .. row.Keys,
         ];
 
