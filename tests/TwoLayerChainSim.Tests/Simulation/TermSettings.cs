@@ -21,6 +21,7 @@ internal static class TermSettings
             : key.Path == "network.wired-rate" ? "1 Gbit/s"
             : key.Kind == KeyKind.File ? SensitivityContexts.GraphMl("traps.graphml")
             : key.Kind == KeyKind.Boolean ? (term.Values[0] == "true" ? "false" : "true")
+            : key.Default == "0 s" ? "1 s"
             : key.Default == "0" ? "1" : key.Default;
         return $"{term.Key}={value}";
     }

@@ -4,7 +4,6 @@ using TwoLayerChainSim.Answers.Formatting;
 using TwoLayerChainSim.Commands.Plan.Questions;
 using TwoLayerChainSim.Commands.Plan.Search;
 using TwoLayerChainSim.Model.Schemes.World.Transactions;
-using TwoLayerChainSim.Scenarios;
 using TwoLayerChainSim.Scenarios.Settings;
 using static TwoLayerChainSim.Answers.Findings.TransactionText;
 

@@ -97,7 +97,7 @@ internal sealed class BlockFlBft : IScheme, ITracksExposure
         var recorded = await Decide(episode, updates, informed);
         if (recorded is not null)
         {
-            _period.Start(_world.Simulator.Now);
+            _period.Start();
 
             // The MEC nodes validate and aggregate the updates of the block. Every device also aggregates them (Kim et
             // al. 2020, step 7). The result is the same, so only the cost of the devices' work is simulated.

@@ -15,12 +15,15 @@ internal sealed class BlockPeriod(SimulatedWorld world, bool hasJustCommitted = 
 
     public void Prolong(SimDuration extra) => End += extra;
 
-    /// <summary>Starts the pause, as after a commit at the given time.</summary>
-    public void Start(SimTime committedAt)
+    /// <summary>Starts the pause after a commit.</summary>
+    public void Start() => EndAt(world.Simulator.Now + world.Options.Chain.BlockPeriod);
+
+    /// <summary>Moves the end of the pause, if the chain makes any.</summary>
+    public void EndAt(SimTime end)
     {
         if (world.Options.Chain.HasBlockPeriod)
         {
-            End = committedAt + world.Options.Chain.BlockPeriod;
+            End = end;
         }
     }
 

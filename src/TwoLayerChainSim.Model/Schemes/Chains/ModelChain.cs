@@ -201,7 +201,7 @@ internal sealed class ModelChain : Chain, ILoadedChain
         var isOrphaned = !await inFlight.WaitForTurn();
         if (block is not null)
         {
-            Period.Start(World.Simulator.Now);
+            Period.Start();
             foreach (var (part, entries) in SplitEntries(block, parts))
             {
                 part.ReadDecision(block, entries);

@@ -217,7 +217,10 @@ internal sealed class TransactionStream(
         var fillSeconds = Math.Min(cutter.BatchTime.TotalSeconds, world.Options.MaxTransactionsPerBlock / rate);
         var blockSeconds = Math.Max(fillSeconds, world.Options.Chain.BlockPeriod.TotalSeconds);
         var start = world.Simulator.Now + SimDuration.FromSeconds(offset * blockSeconds);
-        chain.Period.Start(start);
+        if (_options.Total > 0)
+        {
+            chain.Period.EndAt(start);
+        }
 
         // The time since the start, in units of the mean gap between arrivals. Each gap adds 1, or an exponential draw
         // with mean 1. Only the sum is rounded to clock ticks, so rounding errors do not accumulate.

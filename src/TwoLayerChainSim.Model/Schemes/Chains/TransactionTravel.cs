@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Model.Schemes.Episodes;
-using TwoLayerChainSim.Model.Schemes.World;
 using TwoLayerChainSim.Model.World;
 
 namespace TwoLayerChainSim.Model.Schemes.Chains;
