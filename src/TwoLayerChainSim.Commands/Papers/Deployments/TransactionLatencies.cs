@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Studies.Running;
+using static TwoLayerChainSim.Model.Consensus.ConsensusCatalog;
 
 namespace TwoLayerChainSim.Commands.Papers.Deployments;
 
@@ -30,16 +31,16 @@ internal sealed class TransactionLatencies() : Reproduction(
     private static readonly Row[] Rows =
     [
         new("BFT-SMaRt", "pbft", Replicas: 4, PerSecond: 20, Seconds: 0.405, FourRegions, "consensus.leader=first"),
-        new("Three-chain HotStuff", "hotstuff-chained", Replicas: 10, PerSecond: 800, Seconds: 0.77, FiveRegions),
-        new("Three-chain HotStuff", "hotstuff-chained", Replicas: 20, PerSecond: 1200, Seconds: 0.79, FiveRegions),
-        new("Two-chain HotStuff", "hotstuff-two-chain", Replicas: 10, PerSecond: 10_000, Seconds: 1.27, TwoChain),
-        new("Two-chain HotStuff", "hotstuff-two-chain", Replicas: 20, PerSecond: 10_000, Seconds: 0.95, TwoChain),
-        new("Two-chain HotStuff", "hotstuff-two-chain", Replicas: 50, PerSecond: 10_000, Seconds: 0.82, TwoChain),
+        new("Three-chain HotStuff", ChainedHotStuff, Replicas: 10, PerSecond: 800, Seconds: 0.77, FiveRegions),
+        new("Three-chain HotStuff", ChainedHotStuff, Replicas: 20, PerSecond: 1200, Seconds: 0.79, FiveRegions),
+        new("Two-chain HotStuff", TwoChainHotStuff, Replicas: 10, PerSecond: 10_000, Seconds: 1.27, TwoChain),
+        new("Two-chain HotStuff", TwoChainHotStuff, Replicas: 20, PerSecond: 10_000, Seconds: 0.95, TwoChain),
+        new("Two-chain HotStuff", TwoChainHotStuff, Replicas: 50, PerSecond: 10_000, Seconds: 0.82, TwoChain),
         new(
-            "Two-chain HotStuff with a dead replica", "hotstuff-two-chain", Replicas: 10, PerSecond: 500, Seconds: 5.9,
+            "Two-chain HotStuff with a dead replica", TwoChainHotStuff, Replicas: 10, PerSecond: 500, Seconds: 5.9,
             [.. TwoChain, "faults=[{kind: mec-down, nodes: [0], from-episode: 2}]"]),
         new(
-            "CometBFT", "pos", Replicas: 175, PerSecond: 200, Seconds: 3.87, "consensus.block-period=1 s",
+            "CometBFT", ProofOfStakeName, Replicas: 175, PerSecond: 200, Seconds: 3.87, "consensus.block-period=1 s",
             "transactions.size=1 kB", "backbone.delay-mean=0.5 ms", "backbone.delay-deviation=0 ms"),
     ];
 
