@@ -1,6 +1,4 @@
-using TwoLayerChainSim.Answers.Formatting;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
-using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Answers.Findings;
 

@@ -1,4 +1,3 @@
-using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Scenarios.Environments;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Settings;

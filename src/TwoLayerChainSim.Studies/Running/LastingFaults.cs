@@ -1,8 +1,6 @@
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
-using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.World.Shards;
-using TwoLayerChainSim.Scenarios;
 
 namespace TwoLayerChainSim.Studies.Running;
 

@@ -1,4 +1,3 @@
-using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Studies.Grids;
 using TwoLayerChainSim.Studies.Measurements;
 using TwoLayerChainSim.Studies.Storage;

@@ -3,7 +3,6 @@ using TwoLayerChainSim.Answers.Formatting;
 using TwoLayerChainSim.Commands.Plan.Questions;
 using TwoLayerChainSim.Commands.Plan.Results;
 using TwoLayerChainSim.Commands.Plan.Search;
-using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Commands.Plan.Answer;
 

@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Model.Consensus;
-using TwoLayerChainSim.Model.Schemes;
 
 namespace TwoLayerChainSim.Commands.Plan.Questions;
 

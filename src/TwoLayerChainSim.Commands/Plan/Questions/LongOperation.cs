@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Engine.Numerics;
-using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Schemes.World.Shards;
 using TwoLayerChainSim.Model.World.Traces;

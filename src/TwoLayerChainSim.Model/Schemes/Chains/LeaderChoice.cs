@@ -1,4 +1,3 @@
-using TwoLayerChainSim.Engine;
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Schemes.World.Shards;
 
