@@ -114,16 +114,17 @@ internal sealed class SequentialMeanTest(double least, double slack)
     /// <summary>Estimates the total number of scores that a verdict needs; infinite if the mean is too close.</summary>
     /// <param name="level">The probability of a false verdict.</param>
     /// <param name="isHopeful">Whether to shift the sample mean by one standard error in favour of a verdict.</param>
-    public double Forecast(double level, bool isHopeful) => Forecast(level, isHopeful, isForPass: LooksMet);
+    public double Forecast(double level, bool isHopeful) =>
+        Forecast(level, standardErrors: isHopeful ? 1 : 0, isForPass: LooksMet);
 
-    /// <summary>Estimates the scores that a pass needs at best, even if the mean is still too low.</summary>
-    public double ForecastPass(double level) => Forecast(level, isHopeful: true, isForPass: true);
+    /// <summary>Estimates the scores that a pass needs if the mean is at the top of its 95 % interval.</summary>
+    public double ForecastPass(double level) => Forecast(level, standardErrors: 2, isForPass: true);
 
-    private double Forecast(double level, bool isHopeful, bool isForPass)
+    private double Forecast(double level, int standardErrors, bool isForPass)
     {
         // The lower bound keeps the variance positive if all scores are equal, despite rounding errors.
         var variance = Math.Max(1e-12, (_sumOfSquares / Scores) - (Mean * Mean));
-        var distance = (isForPass ? Mean - _high : _low - Mean) + (isHopeful ? Math.Sqrt(variance / Scores) : 0);
+        var distance = (isForPass ? Mean - _high : _low - Mean) + (standardErrors * Math.Sqrt(variance / Scores));
         if (distance <= 0)
         {
             return double.PositiveInfinity;
