@@ -13,5 +13,7 @@ internal static class StatedOptions
     /// <summary>Few voters and spread devices, whose traffic all passes through the base station.</summary>
     public const string SpreadCells = "--voters 4 --set d2d.enabled=false --set network.placement=uniform";
 
+    public const string LeadersInTurn = "--set consensus.leader=turns";
+
     public const string Averaged = "--set two-layer.cross-chain=aggregate";
 }

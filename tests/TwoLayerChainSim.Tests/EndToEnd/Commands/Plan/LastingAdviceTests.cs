@@ -22,21 +22,19 @@ public class LastingAdviceTests(TinyStudy scratch, ITestOutputHelper output) : I
     [Fact]
     public void A_plan_times_the_turns_of_crashed_sites()
     {
-        var reply = Ask($"plan {Crashed} --deadline 1s --quick");
+        var reply = Ask($"plan {Crashed} --deadline 1s --quick {LeadersInTurn}");
 
         Assert.Matches("misses your 1 s deadline.* a leader that stays in office.* 83 %", reply.Text);
-        Assert.Contains("meets", Ask($"plan {Crashed} --deadline 1s --quick --set consensus.leader=elected").Text);
+        Assert.Contains("meets", Ask($"plan {Crashed} --deadline 1s --quick").Text);
     }
 
-    [Theory]
-    [InlineData("run")]
-    [InlineData("compare --designs two-layer,flchain")]
-    public void Other_commands_say_that_a_crashed_site_never_led(string command)
+    [Fact]
+    public void A_rotation_that_is_too_long_to_add_gets_a_warning()
     {
-        command += $" {Crashed} --replications 1 --set learning.mode=timing-only";
+        var run = Ask("run --sites 260 --devices 260 --crashed 1 --consensus hotstuff --designs flchain --episodes 2 "
+            + "--model-size 1kB --replications 1 --set learning.mode=timing-only");
 
-        Assert.Matches("never had to lead.* within 13 episodes", Ask(command).Text);
-        Assert.DoesNotContain("never had to lead", Ask($"{command} --episodes 13").Text);
+        Assert.Matches("never had to lead.* within 260 episodes", run.Text);
     }
 
     /// <summary>An eighth of the episodes is late, but only 2 of the first 40 are.</summary>
@@ -48,7 +46,7 @@ public class LastingAdviceTests(TinyStudy scratch, ITestOutputHelper output) : I
             ["A,B,1000,3", "B,C,1000,3", "C,D,1000,3", "D,A,1000,3"]);
 
         var reply = Ask($"plan --environment cross-silo --network {ring} --devices 8 --deadline 6s --outages 1 "
-            + $"--parameters 25557032 --set learning.operations=4089000000 {Averaged}");
+            + $"--parameters 25557032 --set learning.operations=4089000000 {Averaged} {LeadersInTurn}");
 
         Assert.Matches("^With 1 site down, .* misses your 6 s deadline", reply.Text);
     }

@@ -57,8 +57,9 @@ public class PlanAdviceTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Fact]
     public void The_headline_says_that_an_outage_misses_the_deadline()
     {
+        string[] stated = $"{NarrowRadio} {LeadersInTurn}".Split(' ');
         var (result, answer, folder) =
-            Plan([.. Small, "--deadline", "1s", "--outages", "1", "--network", Towns, .. NarrowRadio.Split(' ')]);
+            Plan([.. Small, "--deadline", "1s", "--outages", "1", "--network", Towns, .. stated]);
 
         Assert.Equal(4, result.ExitCode);
         Assert.Matches(

@@ -34,7 +34,7 @@ public class SweepAnswerTests : ResultScratch
     [Fact]
     public void Two_designs_are_compared_by_their_total_of_devices_in_one_table()
     {
-        var text = Sweep("--axis", "network.devices-per-mec=8,4", "--axis", Designs);
+        var text = Sweep("--axis", "network.devices-per-mec=8,4", "--axis", Designs, "--set", "consensus.leader=turns");
 
         // A server gets 24 updates of 1 MB, 16 of them over the backbone, and the model goes to 2 nodes and 3 cells.
         Assert.Matches(@"^The central server is the fastest with 12 to 24 devices\. With 12 devices instead ", text);
