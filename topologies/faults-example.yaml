@@ -33,7 +33,7 @@ compare:
 faults:
   # Episodes 2 and 3: a device of each local chain votes twice, and a leader among the MEC nodes equivocates.
   - {kind: double-voting, on: validators, layer: local, count: 1, from-episode: 2, to-episode: 3}
-  - {kind: equivocating-leader, on: mec-nodes, nodes: [2], from-episode: 2, to-episode: 3}
+  - {kind: equivocating-leader, on: mec-nodes, nodes: [0], from-episode: 2, to-episode: 3}
   # Episode 4: messages of the global chain get lost, come twice and late.
   - {kind: loss, on: links, layer: global, fraction: 1, probability: 0.1, from-episode: 4, to-episode: 4}
   - {kind: duplication, on: links, fraction: 0.5, probability: 0.2, delay: 2 t, from-episode: 4, to-episode: 4}

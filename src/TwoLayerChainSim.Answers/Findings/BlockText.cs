@@ -8,9 +8,9 @@ internal static class BlockText
 {
     private const string PeriodId = "block-period", LimitId = "block-limit";
 
-    /// <summary>The limits that a user sets to close a block. The period only holds one back.</summary>
+    /// <summary>The limits by which a user expects blocks to close.</summary>
     private static readonly BlockClosing[] Limits =
-        [BlockClosing.BatchTime, BlockClosing.BatchCount, BlockClosing.BlockLimit];
+        [BlockClosing.BatchTime, BlockClosing.BatchCount, BlockClosing.BlockLimit, BlockClosing.BlockPeriod];
 
     /// <param name="known">The findings that the answer already has.</param>
     public static IEnumerable<StudyFinding> List(
@@ -65,6 +65,7 @@ internal static class BlockText
         from limit in Limits
         where limit != FindClosing(point) && point.Run.Scenario.IsSet(GetKey(limit))
         where limit != BlockClosing.BatchCount || point.Settings.World.Gmuc.BatchCount > 0
+        where limit != BlockClosing.BlockPeriod || point.Settings.World.Chain.HasBlockPeriod
         select limit;
 
     private static string GetKey(BlockClosing limit) => limit switch

@@ -6,6 +6,9 @@ namespace TwoLayerChainSim.Studies.Explaining;
 /// <param name="mayHaveBacklog">True if faults that have ended may still delay the episode.</param>
 internal sealed class EpisodeFaults(WorldOptions options, EpisodeReport episode, bool mayHaveBacklog)
 {
+    /// <summary>True if a backlog or a timeout of earlier episodes would otherwise hide the saving.</summary>
+    public bool AreRemovedWhole { get; init; }
+
     private SimTime Start => episode.EndedAt - episode.Delay.Total;
 
     private IEnumerable<FaultSpec> Active => options.Faults.Faults.Where(fault => mayHaveBacklog
@@ -46,8 +49,7 @@ internal sealed class EpisodeFaults(WorldOptions options, EpisodeReport episode,
     /// <summary>Ends a fault just before the episode, so that earlier episodes stay the same.</summary>
     private FaultSpec Shorten(FaultSpec fault)
     {
-        // Under a load, the episode would still wait behind the backlog that the fault has caused.
-        if (options.Transactions.Total > 0)
+        if (AreRemovedWhole)
         {
             return fault with { LastEpisode = 0 };
         }

@@ -22,7 +22,7 @@ internal sealed record Explanation(
     /// <summary>The mean delay of all episodes over some replications; null if one episode was asked for.</summary>
     public Estimate? Mean { get; init; }
 
-    /// <summary>True if the episode was chosen among those after the warm-up of a load.</summary>
+    /// <summary>True if the episode was chosen after the warm-up of a load, or the onset of lasting faults.</summary>
     public bool IsAfterWarmUp { get; init; }
 
     /// <summary>The measured runs, with the attacks and faults that acted in them.</summary>
@@ -58,6 +58,9 @@ internal sealed class Explainer(
 
     /// <summary>The warnings and notes about the scenario's input files.</summary>
     public IReadOnlyList<ScenarioDiagnostic> FileWarnings { get; private init; } = [];
+
+    /// <summary>The episodes behind the mean delay under lasting faults; null if there are none.</summary>
+    private (int Onset, int Rotation)? _recovery;
 
     private LoadOptions Load => scenario.Settings.World.Load;
 
@@ -95,23 +98,24 @@ internal sealed class Explainer(
         return (Estimate.OfMean([.. delays.OfType<double>()]), results);
     }
 
-    /// <summary>Lists the episodes behind the mean delay under a load of transactions; none without one.</summary>
+    /// <summary>Lists the episodes behind the mean delay under a total load or lasting faults; else none.</summary>
     /// <param name="task">Number of the task; null for all.</param>
     public EpisodeReport[] ListSteadyEpisodes(
         int? task, CancellationToken cancellation, ResourceChange? change = null,
         Func<WorldOptions, WorldOptions>? world = null)
     {
-        if (!HasTotalLoad)
+        if (!HasTotalLoad && _recovery is null)
         {
             return [];
         }
 
-        var run = new RunFactory(scenario, _data.Value, () => CreateCalendar(change), _training)
-            .Create(replication, change: new(scenario.Settings.Episodes, world ?? (options => options)));
-        run.Execute(cancellation);
-        return Array.FindAll(run.Load?.SteadyEpisodes ?? [], report => task is null || report.Task == task);
+        var episodes = _recovery?.Onset + _recovery?.Rotation ?? scenario.Settings.Episodes;
+        var (run, reports) = Execute(episodes, cancellation, change, world);
+        var steady = HasTotalLoad
+            ? run.Load?.SteadyEpisodes ?? []
+            : reports.Where(report => report.Episode > _recovery!.Value.Onset);
+        return [.. steady.Where(report => task is null || report.Task == task)];
     }
-
     /// <summary>Finds the critical path of an episode and measures the saving of each change.</summary>
     /// <param name="number">Number of the episode, from 1; null for the longest of those behind the mean.</param>
     /// <param name="threads">The number of parallel runs, at least 1.</param>
@@ -124,6 +128,12 @@ internal sealed class Explainer(
         int? number, int threads, CancellationToken cancellation, bool areKindsEnough = false, int? task = null)
     {
         task ??= Load.HasUnequalTasks ? Load.GroupTasksBySize()[0].First() : null;
+        if (number is null && !HasTotalLoad && !Load.HasUnequalTasks && LastingFaults.List(scenario).Any())
+        {
+            var (run, reports) = Execute(scenario.Settings.Episodes, cancellation);
+            _recovery = LastingFaults.FindRecovery(scenario, run, reports);
+        }
+
         var steady = number is null ? ListSteadyEpisodes(task, cancellation).MaxBy(report => report.Delay.Total) : null;
         var (explained, path, recordedRun) =
             FindLongestEpisode(steady?.Episode ?? number, steady?.Task ?? task, cancellation);
@@ -131,7 +141,10 @@ internal sealed class Explainer(
         var start = explained.EndedAt - explained.Delay.Total;
 
         var suspects = path is null ? [] : Suspects.Find(path, recordedRun.World.Simulator.Causes!.MeanSeconds);
-        var faults = new EpisodeFaults(scenario.Settings.World, explained, HasTotalLoad && steady is null);
+        var faults = new EpisodeFaults(scenario.Settings.World, explained, HasTotalLoad && steady is null)
+        {
+            AreRemovedWhole = HasTotalLoad || steady is not null,
+        };
 
         // A faster episode may escape a timed outage, which would then hit a later one and so is no saving.
         var withoutOutages = faults.FindRemovalOfNewOutages();
@@ -235,6 +248,18 @@ internal sealed class Explainer(
         recorder.Named += recording.Add;
         run.Execute(cancellation);
         return recording;
+    }
+
+    private (SchemeRun Run, List<EpisodeReport> Reports) Execute(
+        int episodes, CancellationToken cancellation, ResourceChange? change = null,
+        Func<WorldOptions, WorldOptions>? world = null)
+    {
+        var reports = new List<EpisodeReport>();
+        var run = new RunFactory(scenario, _data.Value, () => CreateCalendar(change), _training)
+            .Create(replication, change: new(episodes, world ?? (options => options)));
+        run.EpisodeCompleted += reports.Add;
+        run.Execute(cancellation);
+        return (run, reports);
     }
 
     /// <summary>Runs the scenario with a change and returns its report of the explained episode.</summary>

@@ -57,23 +57,27 @@ internal sealed partial record AccuracyTarget(Metric Value, Metric Time, Metric 
     public ImmutableArray<Metric> Metrics => [Value, Time, Censored];
 
     /// <summary>Returns a run's measurements for each task and target; none for a run without training.</summary>
+    /// <param name="getSeconds">Returns the time with which an episode counts; null for its own.</param>
     public static IEnumerable<Measurement> Measure(
-        IEnumerable<EpisodeReport> reports, ImmutableArray<double> accuracies, LearningScore score) =>
+        IEnumerable<EpisodeReport> reports, ImmutableArray<double> accuracies, LearningScore score,
+        Func<EpisodeReport, double>? getSeconds = null) =>
             from taskReports in reports.Where(report => report.Accuracy is not null).GroupBy(report => report.Task)
             from indexed in accuracies.Index()
             let target = Create(position: indexed.Index + 1, score)
-            from measurement in target.Measure([.. taskReports.OrderBy(report => report.Episode)], indexed.Item, score)
+            from measurement in target.Measure(
+                [.. taskReports.OrderBy(report => report.Episode)], indexed.Item, score,
+                getSeconds ?? (report => report.Delay.Total.TotalSeconds))
             select measurement with { Task = taskReports.Key.ToString(CultureInfo.InvariantCulture) };
 
     /// <summary>
     /// Measures the time to an accuracy: the sum of the delays up to and including the first episode that reaches it,
     /// or of all episodes if none does.
     /// </summary>
-    private IEnumerable<Measurement> Measure(EpisodeReport[] episodes, double accuracy, LearningScore score)
+    private IEnumerable<Measurement> Measure(
+        EpisodeReport[] episodes, double accuracy, LearningScore score, Func<EpisodeReport, double> getSeconds)
     {
         var reached = Array.FindIndex(episodes, report => score.Metric.Of(report) >= accuracy);
-        var time =
-            episodes.Take(reached < 0 ? episodes.Length : reached + 1).Sum(report => report.Delay.Total.TotalSeconds);
+        var time = episodes.Take(reached < 0 ? episodes.Length : reached + 1).Sum(getSeconds);
         return
         [
             new Measurement(Value, accuracy),

@@ -1,3 +1,4 @@
+using MathNet.Numerics;
 using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Schemes.World.Shards;
@@ -10,8 +11,8 @@ internal static class LastingFaults
     /// <summary>The longest rotation of the leaders that a run is lengthened to cover.</summary>
     public const int MaxRotation = 256;
 
-    /// <summary>The rotations that are timed if leaders are drawn, since each has its own number of failures.</summary>
-    private const int DrawnRotations = 4;
+    /// <summary>The rotations that are timed if leaders are drawn, or if the length of one is unknown.</summary>
+    private const int UnevenRotations = 4;
 
     public static IEnumerable<FaultSpec> List(ResolvedScenario scenario) =>
         from fault in scenario.Settings.World.Faults.Faults
@@ -19,8 +20,33 @@ internal static class LastingFaults
         where fault.Layers.HasFlag(ChainLayers.Global) && fault.CountFaultySites(scenario.Settings.World.MecNodes) > 0
         select fault;
 
+    /// <summary>Finds the last episode that the onset can delay, and the rotation that follows it.</summary>
+    /// <returns>Null if no such fault has begun, or if the run has no time of its own after it.</returns>
+    public static (int Onset, int Rotation)? FindRecovery(
+        ResolvedScenario scenario, SchemeRun run, IReadOnlyList<EpisodeReport> reports)
+    {
+        var onset = List(scenario).Max(FindOnset);
+
+        // A total load has its own steady state. A chain that stopped has no time.
+        if (onset is null || run.World.MecChains.Count == 0 || scenario.Settings.World.Transactions.Total > 0
+            || reports[^1].Counts.Aggregated == 0)
+        {
+            return null;
+        }
+
+        var rotation = CountRotation(
+            scenario, site => run.World.Faults.IsDown(site, reports[^1].Episode, run.World.Simulator.Now));
+        return rotation <= MaxRotation ? (onset.Value, rotation) : null;
+
+        // A fault that begins after an episode's vote delays the next one.
+        int? FindOnset(FaultSpec fault) => reports
+            .FirstOrDefault(report => report.Episode >= fault.FirstEpisode && report.EndedAt > fault.Window.Start)
+            ?.Episode + (fault.Window.Start > SimTime.Zero ? 1 : 0);
+    }
+
     /// <summary>Counts the episodes in which each leader has its share of the turns; 1 if the leader stays.</summary>
-    public static int CountRotation(ResolvedScenario scenario)
+    /// <param name="isDown">Tells the sites that the outages have hit in a run; null before a run.</param>
+    public static int CountRotation(ResolvedScenario scenario, Func<int, bool>? isDown = null)
     {
         if (!scenario.RotatesLeaders)
         {
@@ -30,14 +56,38 @@ internal static class LastingFaults
         var world = scenario.Settings.World;
         var protocol = scenario[scenario.ConsensusKey!].Value.Text;
         var committee = ConsensusCatalog.FindCommittee(protocol);
-        var members = world.Gmuc.CountValidators(ShardLayout.ListSites(world).Max(sites => sites.Length));
-        if (!world.FollowsProposer(protocol))
-        {
-            return committee.DrawsLeaders ? DrawnRotations * members : members;
-        }
+        var hasKnownVictims = List(scenario).All(
+            fault => isDown is null ? fault.Kind == MecOutage.Entry && !fault.Select.Nodes.IsEmpty : fault.IsOutage);
+        isDown ??= site => List(scenario).Any(fault => fault.Select.Nodes.Contains(site));
+        int[] periods =
+        [
+            .. from sites in ShardLayout.ListSites(world)
+               let members = ShardLayout.SelectValidators(sites, world.Gmuc.CountValidators(sites.Length))
+               let faulty = hasKnownVictims ? members.Count(isDown) : CountFaulty()
+               where faulty > 0
+               select CountPeriod(members.Length, faulty),
+        ];
 
-        // A failed leader shares its block with the one that succeeds it.
-        var faulty = List(scenario).Sum(fault => fault.CountFaultySites(world.MecNodes));
-        return members - Math.Min(faulty, committee.Faults(members));
+        // An episode waits for all of its shards, whose rotations can differ.
+        var longest = periods.DefaultIfEmpty(1).Max();
+        var common = periods.Distinct().Aggregate(
+            1L, (multiple, period) => Math.Min(int.MaxValue, Euclid.LeastCommonMultiple(multiple, period)));
+        return !hasKnownVictims ? longest
+            : common <= MaxRotation ? (int)common
+            : longest * Math.Max(1, MaxRotation / longest);
+
+        int CountFaulty() => List(scenario).Sum(fault => fault.CountFaultySites(world.MecNodes));
+
+        int CountPeriod(int members, int faulty)
+        {
+            if (!world.FollowsProposer(protocol))
+            {
+                return committee.DrawsLeaders ? UnevenRotations * members : members;
+            }
+
+            // A failed leader shares its block with the one that succeeds it.
+            var isCounted = hasKnownVictims || !List(scenario).Any(fault => fault.CutsBackhaul);
+            return isCounted ? members - Math.Min(faulty, committee.Faults(members)) : UnevenRotations * members;
+        }
     }
 }

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Engine.Numerics;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Studies.Grids;
 using TwoLayerChainSim.Studies.Measurements;
 using TwoLayerChainSim.Studies.Storage;
@@ -5,9 +7,17 @@ using TwoLayerChainSim.Studies.Storage;
 namespace TwoLayerChainSim.Studies.Running;
 
 /// <summary>The mean times of a run under lasting faults: after their onset, and over whole rotations.</summary>
-/// <param name="onset">The episode in which the last of the faults begins.</param>
-internal sealed class RecoveredTimes(PlannedRun planned, int onset, int rotation)
+/// <param name="onset">The last episode that the beginning of the faults can delay.</param>
+/// <param name="asked">The episodes that the user asked for.</param>
+internal sealed class RecoveredTimes(PlannedRun planned, int onset, int rotation, EpisodeReport[] asked)
 {
+    /// <summary>The timed episodes per episode of the warm-up of shared sites.</summary>
+    private const int TimedPerWarmUp = 4;
+
+    /// <summary>The episodes after the onset in which a chain works off its queue of transactions.</summary>
+    private const int BacklogEpisodes = 2;
+
+    private bool _hasTransactions;
     private Measurement[]? _means;
     private Recovery? _recovery;
 
@@ -15,24 +25,19 @@ internal sealed class RecoveredTimes(PlannedRun planned, int onset, int rotation
     /// <returns>Null if the means of all episodes stay.</returns>
     public static RecoveredTimes? Find(PlannedRun planned, SchemeRun run, List<EpisodeReport> reports)
     {
-        var scenario = planned.Scenario;
-        var rotation = LastingFaults.CountRotation(scenario);
-        var onset = LastingFaults.List(scenario)
-            .Max(fault => reports.FirstOrDefault(
-                report => report.Episode >= fault.FirstEpisode && report.EndedAt > fault.Window.Start)?.Episode);
-
-        // A total load has its own steady state, and stress judges every episode. A chain that stopped has no time.
-        var isTimedElsewhere = scenario.Settings.World.Transactions.Total > 0
-            || planned.Key.Swept.Any(swept => swept.Key.StartsWith("stress.", StringComparison.Ordinal));
-        if (onset is null || run.World.MecChains.Count == 0 || isTimedElsewhere
-            || rotation > LastingFaults.MaxRotation || reports[^1].Counts.Aggregated == 0)
+        // The command stress judges every episode.
+        var isStress = planned.Key.Swept.Any(swept => swept.Key.StartsWith("stress.", StringComparison.Ordinal));
+        if (isStress || LastingFaults.FindRecovery(planned.Scenario, run, reports) is not var (onset, rotation))
         {
             return null;
         }
 
-        var times = new RecoveredTimes(planned, onset.Value, rotation);
-        var spare = scenario.Settings.Episodes - Math.Max(onset.Value, planned.WarmUpEpisodes);
-        if (spare >= rotation)
+        var times = new RecoveredTimes(planned, onset, rotation, [.. reports])
+        {
+            _hasTransactions = run.Load is { Transactions: not null },
+        };
+        var spare = planned.Scenario.Settings.Episodes - Math.Max(onset, planned.WarmUpEpisodes);
+        if (spare >= rotation && !times._hasTransactions)
         {
             times.Measure(run, reports, timed: spare - (spare % rotation), isOwn: true);
         }
@@ -45,21 +50,46 @@ internal sealed class RecoveredTimes(PlannedRun planned, int onset, int rotation
     {
         if (_means is null)
         {
-            var change = new RunChange(Math.Max(onset, planned.WarmUpEpisodes) + rotation, world => world);
+            var (warmUp, timed) = (Math.Max(onset, planned.WarmUpEpisodes), rotation);
+            if (_hasTransactions)
+            {
+                // Their latency is measured after the warm-up of the sites, which must therefore cover the onset.
+                timed *= Rounding.Up((double)TimedPerWarmUp * (warmUp + BacklogEpisodes) / rotation);
+                warmUp = timed / TimedPerWarmUp;
+            }
+
+            var change = new RunChange(warmUp + timed, world => world);
             var run = factory.WithoutTraining.Create(planned.Key.Replication, change: change);
             var reports = new List<EpisodeReport>();
             run.EpisodeCompleted += reports.Add;
             run.Execute(cancellation);
-            Measure(run, reports, timed: rotation, isOwn: false);
+            Measure(run, reports, timed, isOwn: false);
         }
 
-        var means = _means!.ToDictionary(mean => (mean.Metric, mean.Task));
+        var means = _means!.Concat(MeasureTimesToTargets()).ToDictionary(mean => (mean.Metric.Name, mean.Task));
         Measurement Replace(Measurement one) =>
-            one.Episode is null ? means.GetValueOrDefault((one.Metric, one.Task), one) : one;
+            one.Episode is null ? means.GetValueOrDefault((one.Metric.Name, one.Task), one) : one;
         return result.WithMeasurements([.. result.Measurements.Select(Replace)]) with
         {
             Activity = result.Activity! with { Recovery = _recovery, EpisodesForAllTurns = null },
         };
+    }
+
+    /// <summary>Counts each episode under the faults with the mean time, whoever led it.</summary>
+    private IEnumerable<Measurement> MeasureTimesToTargets()
+    {
+        var scenario = planned.Scenario;
+        FaultSpec[] faults = [.. LastingFaults.List(scenario)];
+        var delays = _means!.Where(mean => mean.Metric == Metrics.Delay)
+            .ToDictionary(mean => mean.Task, mean => mean.Value);
+        return new[] { LearningScore.Plain, LearningScore.Choose(scenario) }.Distinct().SelectMany(
+            score => AccuracyTarget.Measure(asked, scenario.Settings.Compare.TargetAccuracy, score, GetSeconds));
+
+        double GetSeconds(EpisodeReport report)
+        {
+            var isFaulty = faults.Any(fault => fault.MayBeOn(report.Episode, report.EndedAt, report.EndedAt));
+            return (isFaulty ? delays.GetValueOrDefault($"{report.Task}") : null) ?? report.Delay.Total.TotalSeconds;
+        }
     }
 
     private void Measure(SchemeRun run, List<EpisodeReport> reports, int timed, bool isOwn)
@@ -68,12 +98,15 @@ internal sealed class RecoveredTimes(PlannedRun planned, int onset, int rotation
         [
             .. TaskMetrics.Collect(run, reports, warmUpEpisodes: reports.Max(report => report.Episode) - timed)
                 .Where(one => one is { Episode: null, Metric: Metric<EpisodeReport> { Unit: "s", HasMean: true } }),
+            .. _hasTransactions
+                ? Measurement.Collect(LoadMetrics.All, run.Load!).Where(one => one.Metric.Unit == "s")
+                : [],
         ];
 
         // In a rotation, the timeouts of the onset recur.
         var delays = _means.Where(mean => mean.Metric == Metrics.Delay && mean.Task.Length > 0);
         var oneOff = planned.Scenario.RotatesLeaders ? 0 : delays.Max(mean => reports
-            .Where(report => report.Episode == onset && $"{report.Task}" == mean.Task)
+            .Where(report => onset - report.Episode is 0 or 1 && $"{report.Task}" == mean.Task)
             .Max(report => (double?)report.Delay.Total.TotalSeconds) - mean.Value);
         _recovery = new(timed, isOwn, delays.Max(mean => mean.Value) ?? 0, Math.Max(0, oneOff ?? 0));
     }

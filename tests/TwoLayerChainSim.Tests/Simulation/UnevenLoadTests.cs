@@ -17,7 +17,7 @@ public class UnevenLoadTests
     [Theory]
     [InlineData("two-layer", "shard-weights=[1, 4, 2, 3]", new[] { 0.1, 0.4, 0.2, 0.3 })]
     [InlineData("flchain", "shard-weights=[1, 0, 2, 7]", new[] { 0.1, 0, 0.2, 0.7 })]
-    [InlineData("two-layer", "hot-share=40%", new[] { 0.55, 0.15, 0.15, 0.15 })]
+    [InlineData("two-layer", "hot-share=40%", new[] { 0.457, 0.181, 0.181, 0.181 })]
     [InlineData("two-layer", "hot-share=100%", new[] { 1.0, 0, 0, 0 })]
     public void Each_shard_stores_its_share_of_the_entries(string design, string division, double[] shares)
     {
@@ -28,11 +28,11 @@ public class UnevenLoadTests
         Assert.False(run.Run.Load!.TotalLoad!.IsOverloaded);
     }
 
-    /// <summary>A shard checks 200 entries per second, and a transaction has 1.75 unless the weights forbid.</summary>
+    /// <summary>A shard checks 200 entries per second, and a transaction has 1.75 unless it is hot.</summary>
     [Theory]
     [InlineData("shard-weights=[1, 4, 2, 3]", 200 / (0.4 * 1.75))]
-    [InlineData("hot-share=20%", 200 / (0.4 * 1.75))]
-    [InlineData("hot-share=60%", 200)]
+    [InlineData("hot-share=20%", 200 / (0.2 + (0.8 * 1.75 / 4)))]
+    [InlineData("hot-share=60%", 200 / (0.6 + (0.4 * 1.75 / 4)))]
     public void The_busiest_shard_is_saturated_at_the_bound(string division, double bound)
     {
         var below = Run("two-layer", division, total: (int)(0.85 * bound));

@@ -20,11 +20,11 @@ internal sealed class BlockEmulatorRuns() : Reproduction(
         consensus: {entry-processing: 2.5 ms}
         """;
 
-    /// <summary>With brokers, the busiest shard has 1.09 times the mean, as it does with 3 % hot ones.</summary>
+    /// <summary>With brokers, the busiest shard has 1.09 times the mean.</summary>
     private static readonly Measurement[] Measurements =
     [
         new("relays", "transactions.shard-weights=[68537, 94612, 66910, 50192]", CrossShare: 0.7516, PerSecond: 680),
-        new("brokers", "transactions.hot-share=0.03", CrossShare: 0.225, PerSecond: 1230),
+        new("brokers", "transactions.shard-weights=[109, 97, 97, 97]", CrossShare: 0.225, PerSecond: 1230),
     ];
 
     public override ReproductionResult Run(ReproductionSettings settings)

@@ -69,7 +69,8 @@ internal static class LongOperation
         // The first replication stays as other commands run it, so that worst-link.yaml repeats its delay.
         var scenario = factory.Scenario;
         var hasRandomStart = hasTargets && replication > 0 && DependsOnStart(factory);
-        var change = hasRandomStart || scenario.Settings.Plan.Outages > 0
+        var hasLastingFaults = LastingFaults.List(scenario).Any();
+        var change = hasRandomStart || hasLastingFaults || scenario.Settings.Plan.Outages > 0
             ? new RunChange(scenario.Settings.Episodes, Change)
             : null;
         var run = factory.Create(replication, change: change);
@@ -82,9 +83,16 @@ internal static class LongOperation
                 ? OutageRounds.RestoreSites(world)
                 : OutageRounds.ChooseSites(world, scenario, replication);
 
-            // A lasting leader is replaced only once, which a run of one episode would count as recurring.
-            var isRecovered = scenario.Settings.Plan.Outages > 0 && world.Transactions.Total == 0;
-            return world with { HasRandomStart = hasRandomStart, StartsAfterElection = isRecovered };
+            world = world with { HasRandomStart = hasRandomStart };
+            if (world.Transactions.Total > 0 || !(hasLastingFaults || scenario.Settings.Plan.Outages > 0))
+            {
+                return world;
+            }
+
+            // A long operation lies after the onset of a lasting fault, and after the one election that it causes.
+            var faults = ImmutableArray.CreateRange(world.Faults.Faults, fault =>
+                LastingFaults.List(scenario).Contains(fault) ? fault with { Window = FaultWindow.Always } : fault);
+            return world with { Faults = world.Faults with { Faults = faults }, StartsAfterElection = true };
         }
     }
 

@@ -20,6 +20,24 @@ internal static class LeaderChoice
             .FirstOrDefault(seat => !world.Faults.IsDown(sites[seat], episode: 1, SimTime.Zero), defaultValue: first);
     }
 
+    /// <summary>Returns a first turn that follows the block of a running member, as all later turns do.</summary>
+    public static int FollowRunningMember(SimulatedWorld world, ImmutableArray<int> sites, int turn)
+    {
+        if (!world.Options.StartsAfterElection)
+        {
+            return turn;
+        }
+
+        int[] running =
+        [
+            .. Enumerable.Range(0, sites.Length)
+                .Where(seat => !world.Faults.IsDown(sites[seat], episode: 1, SimTime.Zero)),
+        ];
+        return running.Length == 0 || running.Contains((turn - 1) % sites.Length)
+            ? turn
+            : 1 + running[(int)(world.Streams.Stream("first-proposer").NextDouble() * running.Length)];
+    }
+
     /// <summary>Returns the replica index of the named leader, the best connected member or else the first.</summary>
     private static int ChoosePreferred(SimulatedWorld world, ImmutableArray<int> members, int quorum)
     {

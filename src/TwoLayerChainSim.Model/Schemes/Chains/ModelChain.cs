@@ -65,6 +65,7 @@ internal sealed class ModelChain : Chain, ILoadedChain
         // protocol limits its blocks in flight itself, to ChainedBlocks, so it needs no window.
         var committee = ConsensusCatalog.FindCommittee(protocol);
         Quorum = SiteQuorum.Create(world.Options.Chain, protocol, Nodes);
+        Quorum.WeighSides(world.Faults.Cuts?.Partitions);
         var isChained = committee.ChainedBlocks > 0 && world.Shared is not null
             && world.Options.BlockWindow != 1 && Nodes.Length > 1;
         _window = world.Options.BlockWindow ?? (isChained ? int.MaxValue : committee.Window);
@@ -87,6 +88,7 @@ internal sealed class ModelChain : Chain, ILoadedChain
             _turn += (int)(world.Streams.Stream("first-turn").NextDouble() * MaxSkippedTurns);
         }
 
+        _turn = Leaders.FollowsProposer ? LeaderChoice.FollowRunningMember(world, Nodes, _turn) : _turn;
         var sendsToNextLeaderFirst = _window > 1 && Leaders.Order == LeaderOrder.Turns;
         _transport = ChainTransports.CreateBackbone(world, Nodes, sendsToNextLeaderFirst);
         world.Shared?.Add(this);

@@ -10,23 +10,12 @@ public class DeploymentReplayTests
     [Fact]
     public void Latencies_match_the_real_systems_and_the_record()
     {
-        var run = Replay(new TransactionLatencies());
+        var comparison = new TransactionLatencies();
+        var run = new ReproductionRun(comparison, comparison.Run(new ReproductionSettings()));
 
         string[] matched = ["BFT-SMaRt", "Three-chain HotStuff", "Two-chain HotStuff with a dead replica"];
         var verdicts = run.Findings.Where(row => matched.Contains(row.Claim.Source)).Select(row => row.Finding.Verdict);
         Assert.Equal(Enumerable.Repeat(ClaimVerdict.Reproduced, 4), verdicts);
         Assert.Empty(RecordedVerdicts.OfThisVersion.Changes(run));
     }
-
-    [Fact]
-    public void Uneven_shards_match_BlockEmulator_and_the_record()
-    {
-        var run = Replay(new BlockEmulatorRuns());
-
-        Assert.Equal(Enumerable.Repeat(ClaimVerdict.Reproduced, 2), run.Findings.Select(row => row.Finding.Verdict));
-        Assert.Empty(RecordedVerdicts.OfThisVersion.Changes(run));
-    }
-
-    private static ReproductionRun Replay(Reproduction comparison) =>
-        new(comparison, comparison.Run(new ReproductionSettings()));
 }

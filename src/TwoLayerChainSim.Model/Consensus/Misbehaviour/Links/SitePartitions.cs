@@ -18,6 +18,9 @@ internal sealed class SitePartitions(
     /// <summary>For each set of active partitions that has occurred, the result of <see cref="FindCentres"/>.</summary>
     private readonly Dictionary<string, Dictionary<int, int>> _centres = [];
 
+    /// <summary>The share of its chain's stake that each site has; empty if all votes count the same.</summary>
+    private readonly Dictionary<int, double> _stakes = [];
+
     public static SitePartitions None { get; } = new([], [], new HashSet<int>());
 
     /// <summary>The faults that separate any two sites of one group.</summary>
@@ -27,6 +30,16 @@ internal sealed class SitePartitions(
            where groups.Any(sites => sites.Any(site => partition.Separates(site, sites[0])))
            select partition.Fault,
     ];
+
+    /// <summary>Notes the stake of a site, which then counts in place of its vote.</summary>
+    public void Weigh(int site, double stake)
+    {
+        if (!partitions.IsEmpty)
+        {
+            _stakes[site] = stake;
+            _centres.Clear();
+        }
+    }
 
     /// <summary>Lists the active partitions between a site and its server or, without one, the main side.</summary>
     public SitePartition[] ListObstacles(int site, int? server, Func<FaultSpec, bool> isActive)
@@ -56,7 +69,8 @@ internal sealed class SitePartitions(
         _centres[key] = centres = [];
         foreach (var sites in groups)
         {
-            var mainSide = sites.GroupBy(NameSide).MaxBy(side => (side.Count(validators.Contains), side.Count()))!;
+            var mainSide = sites.GroupBy(NameSide).MaxBy(
+                side => (side.Sum(_stakes.GetValueOrDefault), side.Count(validators.Contains), side.Count()))!;
             foreach (var site in sites)
             {
                 centres[site] = mainSide.First();

@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Consensus;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour.Links;
 
 namespace TwoLayerChainSim.Model.Schemes.World.Outages;
 
@@ -27,6 +28,15 @@ internal sealed record SiteQuorum(IReadOnlyList<int> Voters, int Size)
     public bool IsWeighted { get; private init; }
 
     public bool IsReachedWithout(int missing) => Voters.Count - missing >= Size;
+
+    /// <summary>Lets unequal stakes decide which side of a partition goes on.</summary>
+    public void WeighSides(SitePartitions? partitions)
+    {
+        foreach (var (site, votes) in IsWeighted ? Voters.CountBy(voter => voter) : [])
+        {
+            partitions?.Weigh(site, (double)votes / Voters.Count);
+        }
+    }
 
     public int CountVotes(int site) => IsWeighted ? Voters.Count(voter => voter == site) : 1;
 }

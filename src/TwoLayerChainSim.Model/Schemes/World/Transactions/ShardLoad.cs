@@ -21,7 +21,9 @@ internal sealed class ShardLoad
         if (options.IsUneven(shards))
         {
             double[] weights = [.. Enumerable.Range(0, shards).Select(other => options.GetWeight(other, shards))];
-            var relayWeights = crossShare > 0 ? LimitToHalf(weights) : weights;
+
+            // Only transactions that spread evenly are relayed beside hot ones.
+            var relayWeights = options.HotShare > 0 ? odds : crossShare > 0 ? LimitToHalf(weights) : weights;
             var relays = crossShare * relayWeights[shard];
             var arrivals = Math.Max(relays, ((1 + crossShare) * weights[shard]) - relays);
             (Rate, _crossShare) = (Rate * arrivals, relays > 0 ? relays / arrivals : 0);

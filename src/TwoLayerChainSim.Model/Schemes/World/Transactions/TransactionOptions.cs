@@ -85,7 +85,7 @@ public sealed record TransactionOptions
 
         // Each relayed transaction has an entry outside the busiest shard, so the other shards' weights limit them.
         var mostRelays = (shards / GetPeakWeight(shards)) - 1;
-        return Math.Min(CrossShard ?? 1 - (1.0 / shards), Math.Max(0, mostRelays));
+        return Math.Min(GetWantedCrossShare(shards), Math.Max(0, mostRelays));
     }
 
     /// <summary>Returns the entries of a shard as a multiple of the mean of all shards.</summary>
@@ -101,7 +101,8 @@ public sealed record TransactionOptions
             return ShardWeights[shard] / ShardWeights.Average();
         }
 
-        return 1 - HotShare + (shard == 0 ? HotShare * shards : 0);
+        var entries = 1 + GetWantedCrossShare(shards);
+        return (entries - HotShare + (shard == 0 ? HotShare * shards : 0)) / entries;
     }
 
     /// <summary>Returns the weight of the busiest shard, by which the capacity is below that of an even load.</summary>
@@ -118,4 +119,7 @@ public sealed record TransactionOptions
         var seconds = Math.Min(BatchTime.TotalSeconds, BatchSizeBits / bitsPerSecond);
         return (SimDuration.FromSeconds(seconds), (long)Math.Ceiling(bitsPerSecond * seconds));
     }
+
+    /// <summary>A hot transaction stays in its shard, so only the others can be relayed.</summary>
+    private double GetWantedCrossShare(int shards) => (1 - HotShare) * (CrossShard ?? 1 - (1.0 / shards));
 }

@@ -76,7 +76,8 @@ public class GridVerdictTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void A_change_has_the_numbers_of_the_summary()
     {
-        var reply = Ask("compare --sites 7 --crashed 0,2 --designs two-layer --set learning.mode=timing-only");
+        var reply = Ask("compare --sites 7 --crashed 0,2 --designs two-layer --set learning.mode=timing-only "
+            + StatedOptions.LeadersInTurn);
 
         double GetMean(string metric, string crashed) => double.Parse(reply.ReadRows("summary.csv")
             .Single(row => row["metric"] == metric && row["crashed"] == crashed && row["episode"] == "")["mean"]);

@@ -38,15 +38,15 @@ public class LoadAndSiteTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     /// <summary>The hot one of S shards has (0.2 + 0.8 / S) × (2 − 1 / S) entries per transaction.</summary>
     [Theory]
-    [InlineData(4000, "^Use 4 shards")]
-    [InlineData(8000, "^Every number of shards is overloaded.* Even 100 shards could not")]
+    [InlineData(4000, "^Use 3 shards")]
+    [InlineData(16000, "^Every number of shards is overloaded.* Even 100 shards could not")]
     public void The_advice_is_for_the_hot_shard_and_says_when_more_stop_helping(int load, string verdict)
     {
         var reply = Ask($"plan --sites 20 --devices 20 --transactions {load} --set transactions.hot-share=20% "
             + "--quick --verbose");
 
         Assert.Matches(verdict, reply.Text);
-        Assert.Contains("Beyond 25 shards, more add under 10 %", reply.Text);
+        Assert.Contains("Beyond 43 shards, more add under 10 %", reply.Text);
     }
 
     [Fact]

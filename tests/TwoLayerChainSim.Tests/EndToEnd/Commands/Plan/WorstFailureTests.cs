@@ -11,7 +11,24 @@ public class WorstFailureTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     /// <summary>Three leaders in a row fail with Salzburg, which the median episode does not show.</summary>
     [Fact]
     public void The_worst_site_is_chosen_by_the_stated_delay() => Assert.Matches(
-        "Worst site, .*: Salzburg, which cuts off 45 devices", AskAboutBackhaul("--devices 150 --model-size 1MB"));
+        "Worst site, .*: Salzburg, which cuts off 45 devices",
+        AskAboutBackhaul($"--devices 150 --model-size 1MB {LeadersInTurn}"));
+
+    [Fact]
+    public void The_one_election_after_the_loss_of_the_leader_makes_no_site_the_worst()
+    {
+        var links = from first in Enumerable.Range(0, 7) from second in Enumerable.Range(0, first)
+                    select $"S{second},S{first},1000,1";
+        var mesh = Path.Combine(Directory.CreateDirectory(scratch.NewFolder()).FullName, "mesh.csv");
+        File.WriteAllLines(mesh, links.Prepend("from,to,rate (Mbit/s),delay (ms)"));
+
+        var text = CommandReply.Ask(
+            $"plan --network {mesh.Replace(' ', '~')} --devices 7 --model-size 4kB --deadline 2s --verbose",
+            scratch.NewFolder()).Text;
+
+        Assert.Contains("Worst site", text);
+        Assert.DoesNotContain("times as long", text);
+    }
 
     /// <summary>The first replication, in which the failures run, is 8 % slower than the mean.</summary>
     [Fact]

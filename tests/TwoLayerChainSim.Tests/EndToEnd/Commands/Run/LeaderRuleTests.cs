@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
 /// <summary>Each protocol leads as its real system does, and commands rank the time after the recovery.</summary>
@@ -96,6 +98,77 @@ public class LeaderRuleTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         Assert.Equal(isSaid, CommandReply.AskVerbose(command, scratch.NewFolder()).Text.Contains("the worst case"));
     }
+
+    [Theory]
+    [InlineData("run", "0.243 s")]
+    [InlineData("run", "0.3 s")]
+    [InlineData("plan --deadline 2s --quick", "0.3 s")]
+    public void The_election_after_a_timed_crash_is_no_lasting_time(string command, string start)
+    {
+        var reply = Ask($"{command} --sites 7 --devices 7 --model-size 4kB --set learning.mode=timing-only "
+            + $"--set faults=[{{kind:~mec-down,nodes:~[0],start:~{start.Replace(' ', '~')}}}]");
+
+        var delay = reply.Measure(command == "run" ? "delay" : "load_delay");
+        Assert.InRange(delay, 0.1, 0.3);
+    }
+
+    [Theory]
+    [InlineData("--sites 7 --consensus ibft", "partition,nodes:~[1,2,3,4,5,6]", 6)]
+    [InlineData("--sites 14 --shards 2 --consensus ibft", "mec-down,nodes:~[0,7]", 6)]
+    [InlineData("--sites 9 --shards 2 --consensus hotstuff", "mec-down,nodes:~[8]", 4)]
+    public void A_rotation_is_that_of_the_chain_with_the_dead_site(string deployment, string fault, int rotation)
+    {
+        var command = $"run {deployment} --devices 14 --model-size 4kB {Timed} "
+            + $"--set faults=[{{kind:~{fault},from-episode:~2}}]";
+
+        var lasting = ListDelays(Ask($"{command} --episodes {2 + (10 * rotation)}")).Skip(2).Average();
+
+        Assert.InRange(Ask($"{command} --episodes 8").Measure("delay") / lasting, 0.95, 1.05);
+    }
+
+    [Fact]
+    public void The_time_to_a_target_counts_the_episodes_of_a_long_operation()
+    {
+        var reply = Ask($"compare --sites 12 --devices 24 --crashed 2 --consensus pbft,hotstuff {Small} {Chain} "
+            + "--episodes 4 --target-accuracy 99%");
+
+        double Measure(string protocol) => reply.Measure("time_to_accuracy", ("consensus", protocol));
+        Assert.InRange(Measure("hotstuff") - Measure("pbft"), 0.9 * 3 * 4 * Timeout / 12, 1.1 * 3 * 4 * Timeout / 12);
+    }
+
+    [Fact]
+    public void The_latency_of_transactions_leaves_out_the_election()
+    {
+        var reply = Ask($"run --sites 12 --devices 12 --tasks 1 --crashed 2 {Timed} --set transactions.rate=100 "
+            + "--set transactions.arrivals=even --set gmuc.batch-time=0.2s");
+
+        Assert.InRange(reply.Measure("transaction_latency"), 0.05, 0.3);
+    }
+
+    [Theory]
+    [InlineData("hotstuff", true)]
+    [InlineData("pbft", false)]
+    public void Why_explains_an_episode_behind_the_mean(string protocol, bool hasTimeout)
+    {
+        var reply = Ask($"why --sites 10 --devices 20 --crashed 2 --consensus {protocol} {Timed}");
+
+        var seconds = double.Parse(Regex.Match(reply.Text, @"its warm-up, took ([\d.]+) s").Groups[1].Value);
+        Assert.Equal(hasTimeout, seconds > Timeout);
+    }
+
+    [Fact]
+    public void The_side_of_a_partition_with_most_of_the_stake_goes_on()
+    {
+        var run = Ask($"run --sites 10 --devices 20 --consensus pos --set consensus.stake-skew=2 {Timed} "
+            + "--set faults=[{kind:~partition,nodes:~[0,1],from-episode:~2}]");
+
+        Assert.Contains("8", run.ReadRows("blocks.csv").Select(row => row["episode"]));
+    }
+
+    [Fact]
+    public void A_plan_names_the_assumed_limit_that_closes_blocks_within_a_period() => Assert.Contains(
+        "500 transactions (gmuc.batch-count)",
+        Ask("plan --sites 4 --devices 4 --transactions 700 --set consensus.block-period=1s").Text);
 
     private static double[] ListDelays(CommandReply reply) =>
     [
