@@ -4,7 +4,7 @@
 name: classroom
 description: Two shards of four cells, in which an attacker is excluded and a corrupt relay is refetched
 environment: feng2022
-seed: 4                       # with this seed, the longest episode has an exclusion and a refetch
+seed: 3                       # with this seed, the longest episode has an exclusion and a refetch
 episodes: 3
 replications: 3
 scheme: two-layer

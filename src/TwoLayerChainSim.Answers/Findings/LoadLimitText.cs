@@ -72,6 +72,13 @@ internal static class LoadLimitText
             && (scenario.RotatesLeaders || world.Chain.Leader == LeaderOrder.First);
     }
 
+    /// <summary>Names the limit of a block, if a chain's pauses take longer than its checks; else empty.</summary>
+    public static string DescribePeriod(WorldOptions world) =>
+        world.Chain.BlockPeriod.TotalSeconds > world.MaxTransactionsPerBlock * CheckingBound.GetSecondsPerCheck(world)
+            ? $" A period allows one block of {Phrases.Count([(int)world.MaxTransactionsPerBlock], "transaction")}; "
+                + $"try a larger {NameBlockLimits(world)}."
+            : string.Empty;
+
     private static string NameBlockLimits(WorldOptions world) =>
         ((double)world.TransactionsInBlockLimit / world.Gmuc.MaxRequestsPerBlock) switch
         {

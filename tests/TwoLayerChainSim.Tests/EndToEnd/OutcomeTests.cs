@@ -129,8 +129,9 @@ public class OutcomeTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Fact]
     public void A_committee_that_diverges_is_a_verdict_with_all_results()
     {
-        var (result, folder) =
-            RunWithFault("{kind: equivocating-leader, on: mec-nodes, count: 2}", "--set", "episodes=8");
+        var (result, folder) = RunWithFault(
+            "{kind: equivocating-leader, on: mec-nodes, count: 2}", "--set", "episodes=8",
+            "--set", "consensus.leader=turns");
 
         Assert.Equal(3, result.ExitCode);
         Assert.Matches(@"gmuc-shard-0 of two-layer, replication 0: diverged at height\s+\d: two\s+correct", result.Out);

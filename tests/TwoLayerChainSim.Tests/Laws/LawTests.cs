@@ -20,9 +20,8 @@ public class LawTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var untried = Law.All.ToList();
 
-        void CheckAndPlant(int seed)
+        void CheckAndPlant(Deployment deployment, Law[] relations)
         {
-            var (deployment, relations) = (Draw(seed), ListRelations(seed));
             Check(deployment, relations);
             var laws = Law.OfOneRun.Concat(relations).Intersect(untried);
             foreach (var law in laws.Where(law => law.Check(deployment.Files).Any()).ToArray())
@@ -32,8 +31,12 @@ public class LawTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             }
         }
 
+        // Few random questions have unequal tasks and an outage.
+        var sharedOutage = new RandomQuestion(["--sites 4", "--devices 16", "--episodes 6", "--replications 1"])
+            .Trained.Timed.With("--designs flchain", "--tasks 2", "--model-size 40kB,100kB", Outage);
         Assert.Multiple(
-            () => Assert.All(Enumerable.Range(1, UsualRuns), CheckAndPlant),
+            () => Assert.All(Enumerable.Range(1, UsualRuns), seed => CheckAndPlant(Draw(seed), ListRelations(seed))),
+            () => CheckAndPlant(new Deployment(sharedOutage, seed: 1, scratch.NewFolder), relations: []),
             () => Assert.Empty(untried.Select(law => $"{law.Name} applies to no run")));
     }
 

@@ -31,7 +31,7 @@ public class OutageAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var reply = Ask(
             "plan --sites 20 --devices 20 --model-size 1MB --validators 7 --shards 2,3 --outages 2 --compromised 0 "
-            + "--deadline 10s --quick --verbose");
+            + $"--deadline 10s --quick --verbose {LeadersInTurn}");
 
         // Two leaders in a row cost three timeouts. The first validators of a single shard would cost two.
         Assert.Matches(@"^With 2 sites down, .*miss", reply.Text);
@@ -52,7 +52,7 @@ public class OutageAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         var reply = Ask(
             "plan --sites 16 --devices 16 --model-size 200kB --shards 1 --outages 1 --deadline 2s --quick "
-            + $"--seed {seed} {NarrowRadio}");
+            + $"--seed {seed} {NarrowRadio} {LeadersInTurn}");
 
         var delays = reply.ReadRows("metrics.csv")
             .Where(row => (row["variation"], row["metric"]) == ("", "load_delay"))
@@ -96,7 +96,7 @@ public class OutageAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void A_survey_has_the_turn_of_the_site_that_is_down()
     {
         double Time(string option) => double.Parse(
-            Ask($"plan --sites 8 --devices 8 --shards 1 {option}").ReadRows("shards.csv")[0]["delay_s"]);
+            Ask($"plan --sites 8 --devices 8 --shards 1 {option} {LeadersInTurn}").ReadRows("shards.csv")[0]["delay_s"]);
 
         // One of eight episodes waits for the timeout of 3.5 s.
         Assert.InRange(Time("--outages 1") - Time("--outages 0"), 0.35, 1);

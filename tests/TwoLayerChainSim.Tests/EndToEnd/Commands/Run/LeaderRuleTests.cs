@@ -83,7 +83,7 @@ public class LeaderRuleTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void A_plan_with_an_outage_counts_only_timeouts_that_recur(string protocol, int exitCode)
     {
         var plan = Ask($"plan --sites 4 --devices 4 --outages 1 --deadline 3s --consensus {protocol} "
-            + "--designs flchain --set plan.runs=200");
+            + "--designs flchain --model-size 4kB --set plan.runs=200");
 
         Assert.Equal(exitCode, plan.Result.ExitCode);
         Assert.Equal(exitCode == 0, plan.Text.Contains("at least 3.5 s more, once"));
@@ -167,7 +167,7 @@ public class LeaderRuleTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Fact]
     public void A_plan_names_the_assumed_limit_that_closes_blocks_within_a_period() => Assert.Contains(
-        "500 transactions (gmuc.batch-count)",
+        "one block of 500 transactions; try a larger gmuc.batch-count",
         Ask("plan --sites 4 --devices 4 --transactions 700 --set consensus.block-period=1s").Text);
 
     private static double[] ListDelays(CommandReply reply) =>
