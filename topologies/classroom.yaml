@@ -4,7 +4,7 @@
 name: classroom
 description: Two shards of four cells, in which an attacker is excluded and a corrupt relay is refetched
 environment: feng2022
-seed: 3                       # with this seed, the longest episode has an exclusion and a refetch
+seed: 4                       # with this seed, the longest episode has an exclusion and a refetch
 episodes: 3
 replications: 3
 scheme: two-layer
@@ -18,6 +18,9 @@ gmuc:
   shard-mec-nodes: 4          # the smallest shard that tolerates a faulty member
   strategy: cooperation       # the shards average their models ...
   exchange-interval: 1        # ... after every episode
+
+consensus:
+  leader: turns               # so that three episodes show three leaders
 
 learning:
   model: softmax
