@@ -75,8 +75,8 @@ internal static class LoadLimitText
     /// <summary>Names the limit of a block, if a chain's pauses take longer than its checks; else empty.</summary>
     public static string DescribePeriod(WorldOptions world) =>
         world.Chain.BlockPeriod.TotalSeconds > world.MaxTransactionsPerBlock * CheckingBound.GetSecondsPerCheck(world)
-            ? $" A period allows one block of {Phrases.Count([(int)world.MaxTransactionsPerBlock], "transaction")}; "
-                + $"try a larger {NameBlockLimits(world)}."
+            ? FormattableString.Invariant(
+                $", in one block of {world.MaxTransactionsPerBlock:N0} ({NameBlockLimits(world)}) per period")
             : string.Empty;
 
     private static string NameBlockLimits(WorldOptions world) =>

@@ -48,7 +48,7 @@ internal sealed class LoadText(PlanStudy study, PlanState state)
 
     public string DescribeLimit() => Strongest is { } row
         ? $"At best, with {PlanWords.Names(row)}, the sites {DescribeRate(row)} of {FormatRate(row.Load!.Offered)} "
-            + $"transactions/s{DuringOutage}.{LoadLimitText.DescribePeriod(study.ScenarioOf(row).Settings.World)}"
+            + $"transactions/s{DuringOutage}{LoadLimitText.DescribePeriod(study.ScenarioOf(row).Settings.World)}."
         : string.Empty;
 
     /// <summary>Says from which number on more shards stop helping; empty without hot transactions.</summary>

@@ -132,6 +132,7 @@ internal sealed record LoadCase
                 Window = 1, // as the independent simulation decides
                 BlockContent = Digests ? BlockContent.Digests : BlockContent.Updates,
             },
+            Chain = new() { Leader = LeaderOrder.Turns }, // as in the independent simulation
             Backbone = backbone with { Delay = backbone.DelayIn(unit) },
             Radio = new()
             {
