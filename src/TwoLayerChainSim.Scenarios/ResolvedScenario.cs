@@ -75,7 +75,7 @@ internal sealed class ResolvedScenario
                 return null;
             }
 
-            return voters < Settings.World.DevicesPerMec || Settings.World.DeviceFile is not null ? voters : null;
+            return voters < Settings.World.MostDevicesPerMec || Settings.World.DeviceFile is not null ? voters : null;
         }
     }
 

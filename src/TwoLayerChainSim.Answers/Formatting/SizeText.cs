@@ -21,7 +21,7 @@ internal static class SizeText
         var tasks = Count(worlds.Select(world => world.Tasks), "task");
         var inShards = DescribeShards(scenarios);
         var inTasks = worlds.Any(world => world.Tasks > 1) ? $" in {tasks}" : inShards;
-        if (worlds.Any(world => world.TableDevices?.Distinct().Count() > 1))
+        if (worlds.Any(world => world.DevicesOfTableSites?.Distinct().Count() > 1))
         {
             return $"{nodes} and {allDevices}{inTasks}";
         }

@@ -159,7 +159,7 @@ internal sealed class FittedValues
     /// <summary>Gives a crowded hot spot the room that random placement needs: half of it stays free.</summary>
     private void WidenHotSpot(WorldOptions world)
     {
-        var needed = Math.Ceiling(Number("network.device-spacing") * Math.Sqrt(world.DevicesPerMec / 2.0));
+        var needed = Math.Ceiling(Number("network.device-spacing") * Math.Sqrt(world.MostDevicesPerMec / 2.0));
         if (world.Placement.Kind == PlacementKind.HotSpot && needed > Number(HotSpotRadius))
         {
             Set(HotSpotRadius, needed);

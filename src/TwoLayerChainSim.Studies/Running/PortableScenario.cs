@@ -31,6 +31,9 @@ internal static class PortableScenario
                 || (isNamedByVoters && one.Key.Path == CompareSettings.OverridesKey))
             .Where(one => hasVoters || one.Key.Path != Flag.Voters.Key)
             .Where(one => point.IsReadByRuns(one.Key))
+
+            // A total implies the devices per site. Stating both would refuse any other number of sites.
+            .Where(one => one.Key.Path != Flag.Devices.Key || !point.Settings.World.NeedsTotal)
             .Select(one => one with { Origin = new ValueOrigin(name) });
 
         // A program's attack would replace the defaults of these keys.

@@ -51,7 +51,7 @@ internal sealed class RunFactory(
     /// <summary>The factory of untrained runs that catch the attackers if these do not, and the reverse.</summary>
     internal RunFactory WithOppositeVerdicts => field ??= new(scenario, data, calendar, common, programs)
     {
-        World = _world with { Attacks = StandInVerdicts.ReverseDetection(_world.Attacks) },
+        World = _world with { Attacks = StandInVerdicts.ReverseDetection(_world.Attacks, scenario.Settings.Check) },
     };
 
     /// <summary>The factory of the same runs without training, or this one if they cannot do without.</summary>

@@ -6,6 +6,7 @@ using TwoLayerChainSim.Scenarios.Files.Inputs;
 using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Resolving;
+using TwoLayerChainSim.Studies.Grids.Forecasts;
 using static System.FormattableString;
 
 namespace TwoLayerChainSim.Commands.Plan.Advice;
@@ -45,10 +46,6 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
 
     /// <summary>The lever of fewer validators. By default it has no steps.</summary>
     public PlanLever FewerValidators { get; init; } = new(ValidatorLever.Name, Steps: []);
-
-    /// <summary>False if a file places the devices. Another total would also spread them evenly.</summary>
-    private bool HasEqualSites =>
-        _world.DeviceFile is null && (_world.TableDevices is not { } counts || counts.Max() - counts.Min() <= 1);
 
     private double Parameters => ScenarioWork.Parameters(_world.Learning);
 
@@ -92,9 +89,8 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
         ModelName, [.. ListWholeNumbers(start: maxFactor * Parameters, end: Parameters).Select(CreateModelStep)]);
 
     /// <summary>Creates the lever of up to four times as many devices.</summary>
-    public PlanLever CreateMoreDevices() => CreateDevices(
-        most: _world.CellsOfAllTasks * CrowdedSites.LimitDevices(scenario, 4 * _world.DevicesPerMec),
-        above: _world.DeviceCount);
+    public PlanLever CreateMoreDevices() =>
+        CreateDevices(most: CrowdedSites.LimitTotal(scenario, 4 * _world.DevicesPerMec), above: _world.DeviceCount);
 
     /// <summary>Creates a lever of the total of devices. It has no steps if a file places the devices.</summary>
     /// <remarks>
@@ -106,7 +102,7 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
         var cells = _world.CellsOfAllTasks;
         var equal = ListWholeNumbers(start: most, end: 0).Select(perCell => perCell * cells);
         var between = ListWholeNumbers(start: (double)RoundDigits[0] * cells, end: cells);
-        var totals = equal.Union(between).Where(total => total > above && total <= most && HasEqualSites);
+        var totals = equal.Union(between).Where(total => total > above && total <= most && _world.DeviceFile is null);
         return new PlanLever(DevicesName, [.. totals.OrderDescending().Select(CreateDeviceStep)]);
     }
 
@@ -343,12 +339,12 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
 
     private PlanLever CreateSampling()
     {
-        // Shares that round up to the same number of devices in an average cell would give the same runs. The current
+        // Shares that round up to the same number of devices in every cell would give the same runs. The current
         // share is put first to eliminate its equivalents, and is then skipped.
         var current = _world.Collection.Sample;
-        var perCell = (double)_world.DeviceCount / _world.CellsOfAllTasks;
+        var cellSizes = CommitteeGroup.ListCellSizes(scenario);
         var shares = ListRoundNumbers(start: current, end: current / 100).Prepend(current)
-            .DistinctBy(share => Rounding.Up(share * perCell))
+            .DistinctBy(share => cellSizes.Sum(size => Rounding.Up(share * size)))
             .Skip(1);
         return new PlanLever(SamplingName, IsMasked ? [] : [.. shares.Select(CreateSamplingStep)]);
     }

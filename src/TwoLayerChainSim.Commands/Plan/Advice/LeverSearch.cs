@@ -43,9 +43,9 @@ internal sealed class LeverSearch(
 
     /// <summary>
     /// The attempts to confirm an estimate: the number of steps beyond it, and the permitted probability of a false
-    /// confirmation. The probabilities add up to 5 %.
+    /// confirmation. The probabilities add up to 5 %. One late run ends an attempt, so the next step comes next.
     /// </summary>
-    private static readonly (int ExtraSteps, double Error)[] Attempts = [(0, 0.04), (2, 0.008), (4, 0.002)];
+    private static readonly (int ExtraSteps, double Error)[] Attempts = [(0, 0.04), (1, 0.007), (2, 0.002), (4, 0.001)];
 
     /// <summary>
     /// True if a device's outage can make a rare run arbitrarily slow. A 95th percentile tolerates such a run, but

@@ -29,6 +29,18 @@ internal sealed class DeadlineVerdict(PlanStudy study, DeadlineResult result, Pl
                 return $"{full} {DescribeLargestModel()}".TrimEnd();
             }
 
+            // A deadline that is likely met needs no remedy.
+            if (Outcome == DeadlineOutcome.LikelyMet)
+            {
+                return full;
+            }
+
+            // The sites are the answer, so the remedy gives way to them.
+            if (study.SeeksSites && _state.Best is not null)
+            {
+                return ChooseFitting($"{full} {ways}", full);
+            }
+
             // No shorter form says that the miss is only the worse case.
             if (_state.Candidates.Any(row => row.HasOpenDoubt))
             {

@@ -41,11 +41,8 @@ internal sealed class CapacitySearch(PlanStudy study, VariationRuns runs, int? m
     private int Last => _lever.Steps.Length - 1;
 
     /// <summary>Returns the most devices that a search for the capacity tries.</summary>
-    public static int CountMost(ResolvedScenario scenario)
-    {
-        var world = scenario.Settings.World;
-        return world.CellsOfAllTasks * CrowdedSites.LimitDevices(scenario, MaxDevicesPerSite / world.Tasks);
-    }
+    public static int CountMost(ResolvedScenario scenario) =>
+        CrowdedSites.LimitTotal(scenario, MaxDevicesPerSite / scenario.Settings.World.Tasks);
 
     /// <summary>Chooses the cheapest candidate that serves the most devices, and estimates their number.</summary>
     /// <returns>Null if even the fewest devices are late, or if the plan must stop.</returns>

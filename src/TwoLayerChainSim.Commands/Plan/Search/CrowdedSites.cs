@@ -23,9 +23,13 @@ internal static class CrowdedSites
         return CountVoters(scenario, devices: world.DeviceCount / world.CellsOfAllTasks);
     }
 
-    /// <summary>Limits a number of devices per site and task, so that at most <see cref="MaxVoters"/> vote.</summary>
-    public static int LimitDevices(ResolvedScenario scenario, int devices) =>
-        CountVoters(scenario, devices) > MaxVoters ? MaxVoters : devices;
+    /// <summary>Returns the total for a mean per cell, with at most <see cref="MaxVoters"/> in a vote.</summary>
+    public static int LimitTotal(ResolvedScenario scenario, int devicesPerCell)
+    {
+        var world = scenario.Settings.World;
+        var isCrowded = CountVoters(scenario, (int)(world.Crowding * devicesPerCell)) > MaxVoters;
+        return (int)(world.CellsOfAllTasks * (isCrowded ? Math.Max(1, MaxVoters / world.Crowding) : devicesPerCell));
+    }
 
     /// <summary>Leaves out the first steps of a search for sites, as long as they are late with any shards.</summary>
     public static ImmutableArray<PlanCandidate> Apply(PlanStudy study, ImmutableArray<PlanCandidate> steps)

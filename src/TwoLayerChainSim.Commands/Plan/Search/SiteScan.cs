@@ -10,7 +10,7 @@ namespace TwoLayerChainSim.Commands.Plan.Search;
 /// </remarks>
 /// <param name="reserved">The runs of the budget that the scan must leave.</param>
 /// <param name="onRun">Called after each run.</param>
-internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved, Action onRun)
+internal sealed partial class SiteScan(PlanStudy study, PlanBudget budget, int reserved, Action onRun)
 {
     /// <summary>The probability of a false verdict on a pair.</summary>
     private const double Error = 0.025;
@@ -27,6 +27,9 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
     /// <summary>The share of the deadline within which a pair is tested before faster ones with more shards.</summary>
     private const double ClearShare = 0.9;
 
+    /// <summary>The ratio of delays that is not worth a second test of the same sites once runs are short.</summary>
+    private const double SlightGain = 1.05;
+
     /// <summary>The multiple of the accepted risk from which more shards on the same sites are unsafe too.</summary>
     /// <remarks>Smaller shards that tolerate as many compromised sites are safer, but only about twice.</remarks>
     private const double HopelessRisk = 10;
@@ -39,6 +42,9 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
 
     private readonly bool _hasSteadyChains =
         !study.HasTotalLoad && !study.HasOutages && !PlanAssumptions.HasUntypicalStart(study.Scenario);
+
+    /// <summary>True if failed sites lead in turn, which they do more often in smaller shards.</summary>
+    private readonly bool _hasTimeoutsByShards = study.HasOutages && study.Scenario.RotatesLeaders;
 
     /// <summary>The runs of the first look. Two late ones refuse a pair.</summary>
     private int FirstRuns => study.IsQuick && !study.HasOutages ? 1 : 2;
@@ -101,62 +107,6 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
         return Conclude(steps with { UntriedSites = untried >= last?.Sites ? null : untried }, last);
     }
 
-    /// <summary>Gives the remaining runs to the close calls, the likeliest first; null unless one passes.</summary>
-    private PlanCandidate? ContinueCloseCalls()
-    {
-        // A pair that has had only its first look comes last, because its few runs make any forecast look good.
-        PlanCandidate[] promising =
-        [
-            .. from row in _rows.Values
-               where row.Verdict == PlanVerdict.Open || row is { Reason: PlanReason.TooClose, IsOutranked: false }
-               where !study.IsQuick && row.Trial is { Runs: > 0 } trial && trial.Bets.All(bet => bet.LooksMet)
-               orderby row.Trial!.Runs <= FirstRuns, row.Trial!.RunsToGo(isHopeful: false), MeasureShare(row)
-               select row,
-        ];
-        return promising.TakeWhile(_ => HasRuns).Select(Continue)
-            .FirstOrDefault(row => row.Verdict == PlanVerdict.Answer);
-    }
-
-    /// <summary>Continues the close calls below an answer, from the most sites down, until one does not pass.</summary>
-    /// <remarks>Two early late runs end a first test, and all pairs share those replications.</remarks>
-    private PlanCandidate SeekFewerSites(PlanCandidate found)
-    {
-        PlanCandidate[] nearest =
-        [
-            .. from row in _rows.Values
-               where row is { Reason: PlanReason.TooClose, IsOutranked: false } && row.Sites < found.Sites
-               orderby row.Sites descending, row.Trial!.Bets.Min(bet => bet.Mean) descending, row.Shards
-               group row by row.Sites into pairs
-               select pairs.First(),
-        ];
-        foreach (var row in nearest.TakeWhile(_ => HasRuns))
-        {
-            var tested = Continue(row);
-            if (tested.Verdict != PlanVerdict.Answer)
-            {
-                Store(tested.Verdict == PlanVerdict.Open ? Refuse(tested, PlanReason.TooClose) : tested);
-                break;
-            }
-
-            found = tested;
-        }
-
-        return found;
-    }
-
-    /// <summary>Gives a close call the remaining runs, as long as it can still pass with them.</summary>
-    private PlanCandidate Continue(PlanCandidate row)
-    {
-        var open = row with { Verdict = PlanVerdict.Open, Reason = PlanReason.None };
-        var count = row.Trial!.Runs + budget.Left - reserved;
-        var tested = Test(open, first: PlanSearch.Batch, count, isHopeless: trial =>
-            trial.Runs >= PlanSearch.MinRunsOfCloseCall && trial.Bets.Max(bet => bet.ForecastPass(Error)) > count);
-
-        // A long test that is in time on average makes the answer a close call instead of a miss.
-        var staysAsItIs = tested.Verdict != PlanVerdict.Open || tested.IsCloseCall;
-        return Store(staysAsItIs ? tested : Refuse(tested, PlanReason.TooClose));
-    }
-
     private bool IsNew(SitePair pair) => !_rows.ContainsKey(pair) && !IsRuledOut(pair)
         && !_rows.Values.Any(row => row.Sites == pair.Sites && row.Reason == PlanReason.Crowded);
 
@@ -200,7 +150,7 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
         return isFirst && CrowdedSites.AreLate(study, row) ? row.LeaveOutFor(PlanReason.Crowded) : row;
     }
 
-    /// <summary>Tests pairs with equal sites, the most promising first; null if none meets the targets.</summary>
+    /// <summary>Tests pairs with equal sites, the most promising first; null if no pair has passed.</summary>
     private PlanCandidate? FindGood(List<PlanCandidate> contenders)
     {
         // If the first choice fails, the call is close. The fastest pair then decides it for all the others.
@@ -212,18 +162,30 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
             {
                 return row;
             }
+
+            if (IsShortOfRuns && FinishLikelyPass() is { } passed)
+            {
+                return passed;
+            }
         }
 
         return null;
     }
 
     /// <summary>Returns a pair with equal sites that was tested without success, although it is faster.</summary>
-    /// <remarks>An outage hits a leader more often among more shards, so their miss says nothing about fewer.</remarks>
+    /// <remarks>If more shards meet more timeouts, their miss says nothing about fewer.</remarks>
     private PlanCandidate? FindFasterMiss(PlanCandidate contender) => _rows.Values.FirstOrDefault(
         row => row.Sites == contender.Sites && row.Samples.Count > FirstRuns && study.Targets.Length == 1
-            && (!study.HasOutages || row.Shards < contender.Shards)
+            && (!_hasTimeoutsByShards || row.Shards < contender.Shards)
             && row.Verdict is PlanVerdict.Refused or PlanVerdict.Open && !row.Samples.Any(run => run.HasFailed)
-            && row.Samples.Any(run => study.Deadline.Score(run) < 1) && MeasureShare(row) <= MeasureShare(contender));
+            && row.Samples.Any(run => study.Deadline.Score(run) < 1) && IsAsFast(row, contender));
+
+    /// <remarks>A pair that is usually early misses by rare slow runs, which a slight gain hardly prevents.</remarks>
+    private bool IsAsFast(PlanCandidate row, PlanCandidate other)
+    {
+        var share = MeasureShare(row);
+        return share <= MeasureShare(other) * (IsShortOfRuns && share <= ClearShare ? SlightGain : 1);
+    }
 
     private PlanCandidate Follow(PlanCandidate contender, PlanCandidate miss)
     {
@@ -354,15 +316,21 @@ internal sealed class SiteScan(PlanStudy study, PlanBudget budget, int reserved,
     /// <param name="found">The answer; null for none.</param>
     private PlanState Conclude(PlanState steps, PlanCandidate? found)
     {
+        // The pair under test when the runs end must not displace a cheaper one that has more evidence.
+        var rival = _rows.Values.Where(row => row is { Verdict: PlanVerdict.Open, LooksGood: true, HasFailed: false })
+            .Max(MeasureEvidence);
         var rows = _rows.Values.OrderBy(row => (row.Sites, row.Shards)).Select(Judge);
         return steps with { Candidates = [.. rows] };
+
+        static double? MeasureEvidence(PlanCandidate row) => row.Trial?.Bets.Min(bet => bet.UpperWealth);
 
         PlanCandidate Judge(PlanCandidate row)
         {
             // A miss is not certain while some pair is too close to call.
             if (row is { Reason: PlanReason.TooClose, IsOutranked: false } && found is null)
             {
-                return row with { Verdict = PlanVerdict.Open, Reason = PlanReason.None };
+                var looksGood = IsLongCloseCall(row) && MeasureEvidence(row) >= rival;
+                return row with { Verdict = PlanVerdict.Open, Reason = PlanReason.None, LooksGood = looksGood };
             }
 
             if (found is null || row.Key == found.Key || row.Verdict is not (PlanVerdict.Open or PlanVerdict.Answer))

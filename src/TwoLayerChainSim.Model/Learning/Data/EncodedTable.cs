@@ -67,6 +67,35 @@ internal sealed record EncodedTable(
 
         return Sites.Length == sites ? [.. Sites.Select(site => site.DeviceCount)] : null;
     }
+
+    /// <summary>Divides a total in the proportions of the sites, by largest remainders.</summary>
+    /// <returns>At least one device for each site.</returns>
+    public int[] ScaleSites(int total)
+    {
+        int[] sizes = [.. Sites.Select(_ => 1)];
+        var (left, weight) = ((long)total, Sites.Sum(site => (long)site.DeviceCount));
+        List<(int Site, long Remainder)> remainders = [];
+        foreach (var (index, site) in Sites.Index().OrderBy(entry => entry.Item.DeviceCount))
+        {
+            // The smallest sites come first. Each whose share is below one gets a device, and the others share less.
+            var (whole, remainder) = Math.DivRem(left * site.DeviceCount, weight);
+            if (whole < 1)
+            {
+                (left, weight) = (left - 1, weight - site.DeviceCount);
+                continue;
+            }
+
+            sizes[index] = (int)whole;
+            remainders.Add((index, remainder));
+        }
+
+        foreach (var (site, _) in remainders.OrderByDescending(one => one.Remainder).Take(total - sizes.Sum()))
+        {
+            sizes[site]++;
+        }
+
+        return sizes;
+    }
 }
 
 /// <param name="Samples">The site's indices in the training set.</param>

@@ -36,24 +36,27 @@ internal sealed class StandInVerdicts(
     }
 
     /// <summary>Draws whether an update passes the update check.</summary>
+    /// <param name="judged">All updates that are checked together.</param>
     /// <param name="model">The global model from which the update starts.</param>
-    public bool Passes(LocalUpdate update, QualityCheck check, GlobalModel model, int episode)
+    public bool Passes(
+        LocalUpdate update, IReadOnlyList<LocalUpdate> judged, QualityCheck check, GlobalModel model, int episode)
     {
         // Setting both detection rates to 0 turns off the attacks of timing-only runs.
         var hasDetectionRate = attacks.StrikesUntrained;
 
-        // A mean always passes. That of a cell has a negative device number.
-        var isMean = update.Device < 0 || update.IsGroupMean;
-        if (check == QualityCheck.None || !hasDetectionRate || isMean)
+        // A mean always passes.
+        if (check == QualityCheck.None || !hasDetectionRate || IsMean(update))
         {
             return true;
         }
 
         // An attack that the check cannot notice gets the verdicts of honest updates.
-        var isTampered = isMalicious[update.Device] && !_behaving.Contains(update.Device) && IsNoticed(attacks);
+        var isTampered = IsTampered(update) && IsNoticed(attacks, check) && !MisleadMedian(judged, check);
 
         // The check detects tampering at a different rate until the global model has been updated for the first time.
-        var detectionRate = model.HasLearned ? attacks.Detected : attacks.DetectedFirst;
+        // A watermark and a rise in loss show from the start.
+        var showsAtOnce = check is QualityCheck.Watermark or QualityCheck.Roni && !attacks.HasFixedDetection;
+        var detectionRate = model.HasLearned || showsAtOnce ? attacks.Detected : attacks.DetectedFirst;
         var falseRejectionRate = attacks.Suspected;
         var rejectionRate = isTampered ? detectionRate : falseRejectionRate;
 
@@ -65,12 +68,13 @@ internal sealed class StandInVerdicts(
     }
 
     /// <summary>Returns the same attack, unnoticed if it is noticed, and the reverse.</summary>
-    internal static AttackOptions ReverseDetection(AttackOptions attacks) => IsNoticed(attacks)
-        ? attacks with { IsNeverCaught = true }
-        : attacks with { Detected = AttackOptions.UsualDetected };
+    internal static AttackOptions ReverseDetection(AttackOptions attacks, QualityCheck check) =>
+        IsNoticed(attacks, check)
+            ? attacks with { IsNeverCaught = true }
+            : attacks with { Detected = AttackOptions.UsualDetected };
 
     /// <summary>Returns whether the rates of detection apply to the attack of the malicious devices.</summary>
-    internal static bool IsNoticed(AttackOptions attacks)
+    private static bool IsNoticed(AttackOptions attacks, QualityCheck check)
     {
         if (!attacks.SpoilsUpdates || attacks.IsNeverCaught)
         {
@@ -85,12 +89,47 @@ internal sealed class StandInVerdicts(
         var onUpdates =
             attacks.UpdateStrength > 0 ? MisbehaviourCatalog.FindAttack(attacks.UpdateAttack) : LearningAttack.None;
         var onLabels = MisbehaviourCatalog.FindAttack(attacks.LabelAttack);
+        if (check == QualityCheck.Watermark)
+        {
+            // Noise that is far larger than an update resembles some other device's watermark by chance.
+            return onUpdates == LearningAttacks.CopiedUpdate
+                || (onUpdates == LearningAttacks.WhiteNoise && attacks.UpdateStrength >= 1);
+        }
+
+        // Only the reference check looks for copies, and for values beyond the honest ones. Neither shows the labels.
+        if (check != QualityCheck.Reference
+            && (onUpdates == LearningAttacks.CopiedUpdate || onUpdates == InformedAttacks.Fang))
+        {
+            return false;
+        }
+
         if (onUpdates == InformedAttacks.Alie && attacks.AlieZ > MaxUnnoticedAlieZ)
         {
             return true;
         }
 
-        var showsLabels = onLabels.UnnoticedUpTo == 0 && !onUpdates.HidesLabels;
-        return showsLabels || attacks.UpdateStrength > onUpdates.UnnoticedUpTo;
+        // An update within the bounds of the reference check still raises the loss.
+        var hidesLabels =
+            onUpdates.HidesLabels && (onUpdates != InformedAttacks.WithinBounds || check != QualityCheck.Roni);
+        return (onLabels.UnnoticedUpTo == 0 && !hidesLabels)
+            || (attacks.UpdateStrength > onUpdates.UnnoticedUpTo && !IsBlindTo(onUpdates, check));
     }
+
+    /// <summary>A cosine ignores an update's length, and a shift of all parameters hardly raises the loss.</summary>
+    private static bool IsBlindTo(LearningAttack attack, QualityCheck check) => check switch
+    {
+        QualityCheck.Cosine => attack == InformedAttacks.ModelReplacement || attack == LearningAttacks.WhiteNoise,
+        QualityCheck.Roni => attack == LearningAttacks.AbsoluteNoise,
+        _ => false,
+    };
+
+    /// <summary>The mean of a cell has a negative device number.</summary>
+    private static bool IsMean(LocalUpdate update) => update.Device < 0 || update.IsGroupMean;
+
+    private bool IsTampered(LocalUpdate update) =>
+        !IsMean(update) && isMalicious[update.Device] && !_behaving.Contains(update.Device);
+
+    /// <summary>Returns whether the check compares with a median that no honest majority decides.</summary>
+    private bool MisleadMedian(IReadOnlyList<LocalUpdate> judged, QualityCheck check) =>
+        check == QualityCheck.Cosine && !attacks.HasFixedDetection && 2 * judged.Count(IsTampered) >= judged.Count;
 }

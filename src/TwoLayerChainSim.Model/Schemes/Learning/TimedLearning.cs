@@ -76,7 +76,7 @@ internal sealed class TimedLearning(
         QualityCheck check, int cell, GlobalModel model, IReadOnlyList<LocalUpdate> updates, int episode)
     {
         _activity.AddCheck(check, updates.Count);
-        return [.. updates.Select(update => Verdicts?.Passes(update, check, model, episode) ?? true)];
+        return [.. updates.Select(update => Verdicts?.Passes(update, updates, check, model, episode) ?? true)];
     }
 
     /// <summary>Returns the placeholder for the mean of several updates.</summary>

@@ -31,9 +31,11 @@ internal static class TableOwners
         return [.. options.Sites.In(graph, options.MecNodes, streams).Select(host => Array.IndexOf(nodes, host))];
     }
 
-    /// <summary>Returns the devices of each cell, if they are exactly those that a table names; else null.</summary>
+    /// <summary>Returns the devices of each cell, if a table decides them; else null.</summary>
     public static int[]? CountDevices(WorldOptions options, RandomStreams streams) =>
-        options.TableDevices is { } byPlace ? [.. FindPlaces(options, streams).Select(place => byPlace[place])] : null;
+        options.DevicesOfTableSites is { } byPlace
+            ? [.. FindPlaces(options, streams).Select(place => byPlace[place])]
+            : null;
 
     /// <summary>Returns the table's device for each physical device. The table must name devices.</summary>
     /// <param name="random">The stream of the partition.</param>

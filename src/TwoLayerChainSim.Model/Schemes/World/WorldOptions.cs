@@ -90,6 +90,19 @@ public sealed record WorldOptions
     /// <summary>The devices of each site in a table's order, if they are exactly those it names; else null.</summary>
     internal int[]? TableDevices => OverrulesTable ? null : TableDevicesOfEqualShare;
 
+    /// <summary>The devices of each site in a table's order, for any total; null if they are divided evenly.</summary>
+    /// <remarks>Equal sites would relieve the fullest one, so that more devices could be faster than fewer.</remarks>
+    internal int[]? DevicesOfTableSites =>
+        TableDevices ?? (HasUnequalSitesOfTable ? Learning.Table!.ScaleSites(DeviceCount) : null);
+
+    /// <summary>Like <see cref="DevicesPerMec"/>, but at the fullest site of a table.</summary>
+    internal int MostDevicesPerMec => DevicesOfTableSites?.Max() ?? DevicesPerMec;
+
+    /// <summary>The ratio of a table's fullest site to its mean site, which other totals keep; else 1.</summary>
+    internal double Crowding => HasUnequalSitesOfTable
+        ? (double)Learning.Table!.Sites.Max(site => site.DeviceCount) * MecNodes / Learning.Table.DeviceCount
+        : 1;
+
     /// <summary>True if the sites are those that a table names, whatever their devices and tasks.</summary>
     internal bool HasSitesOfTable => Learning.Table?.Sites.Length == MecNodes;
 
@@ -103,6 +116,9 @@ public sealed record WorldOptions
     /// <summary>A total counts only as long as <see cref="DevicesPerMec"/> is its share, rounded up.</summary>
     private bool HasTotal => TotalDevices > (long)CellsOfAllTasks * (DevicesPerMec - 1)
         && TotalDevices <= (long)CellsOfAllTasks * DevicesPerMec;
+
+    private bool HasUnequalSitesOfTable => DeviceList is null && HasSitesOfTable && HasOneTaskPerSite
+        && Learning.Table!.Sites.Any(site => site.DeviceCount != Learning.Table.Sites[0].DeviceCount);
 
     private bool OverrulesTable => HasTotal && TotalDevices != Learning.Table?.DeviceCount;
 

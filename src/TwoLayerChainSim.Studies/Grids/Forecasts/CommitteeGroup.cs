@@ -37,16 +37,16 @@ internal sealed record CommitteeGroup(CommitteeOf Kind, double Count, int Member
     }
 
     /// <summary>
-    /// Returns the number of devices of each task in each of its cells. Without a list of devices all these numbers are
-    /// equal, and only one is returned.
+    /// Returns the number of devices of each task in each of its cells. Without a list or a table's sites, these
+    /// numbers differ by one at most, and only the largest is returned.
     /// </summary>
-    private static int[] ListCellSizes(ResolvedScenario scenario)
+    public static int[] ListCellSizes(ResolvedScenario scenario)
     {
         var world = scenario.Settings.World;
         var devicesByCell = DeviceFile.CountDevicesByCell(scenario);
         if (devicesByCell.Count == 0)
         {
-            return [world.DevicesPerMec];
+            return world.DevicesOfTableSites ?? [world.DevicesPerMec];
         }
 
         // The tasks in a cell share its listed devices equally.

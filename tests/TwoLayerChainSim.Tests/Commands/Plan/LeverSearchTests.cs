@@ -43,13 +43,13 @@ public class LeverSearchTests
     }
 
     [Fact]
-    public void A_late_episode_during_the_confirmation_leads_to_a_faster_step()
+    public void A_late_episode_during_the_confirmation_leads_to_the_next_step()
     {
         var search = CreateSearch((step, replication) => 90 - (2 * step) + (replication == 70 ? 3 : 0));
 
         var result = search.Confirm(search.Estimate(Lever)!);
 
-        Assert.Equal((33, LeverStatus.Confirmed), (result.StepIndex, result.Status));
+        Assert.Equal((32, LeverStatus.Confirmed), (result.StepIndex, result.Status));
     }
 
     [Fact]

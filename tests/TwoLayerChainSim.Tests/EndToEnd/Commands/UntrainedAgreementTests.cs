@@ -47,6 +47,22 @@ public class UntrainedAgreementTests(TinyStudy scratch, ITestOutputHelper output
     }
 
     [Theory]
+    [InlineData("watermark", "label-flip", 0)]
+    [InlineData("watermark", "copy", 1)]
+    [InlineData("cosine", "copy", 0)]
+    [InlineData("cosine", "noise", 0)]
+    [InlineData("roni", "absolute", 0)]
+    [InlineData("roni", "within-bounds", 1)]
+    public void Each_check_notices_the_same_attacks_in_both_modes(string check, string attack, double excluded)
+    {
+        var reply = SweepModes("--sites 1 --devices 10 --attackers 20% --episodes 2 --replications 1 "
+            + $"--attack {attack} --set two-layer.quality-check={check}");
+
+        // An exclusion starts with the second of the two episodes.
+        Assert.Equal((excluded / 2, excluded / 2), MeasureBoth(reply, "excluded_malicious"));
+    }
+
+    [Theory]
     [Trait("Category", "LongRandom")]
     [MemberData(nameof(AllAttacks))]
     public void Both_modes_keep_the_same_attackers_out_in_every_attack(string attack) =>

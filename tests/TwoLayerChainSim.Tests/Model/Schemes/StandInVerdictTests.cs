@@ -31,6 +31,16 @@ public class StandInVerdictTests
         Assert.Single(run.Reports.Select(report => report.Counts.RejectedMalicious).Distinct());
     }
 
+    [Theory]
+    [InlineData(0.25, true)]
+    [InlineData(1, false)]
+    public void The_cosine_check_needs_an_honest_majority(double attackers, bool isNoticed)
+    {
+        var run = SchemeRuns.Run(
+            "two-layer", "two-layer.quality-check=cosine", $"attacks.malicious-fraction={attackers}", "episodes=2");
+        Assert.Equal(isNoticed, run.Reports.Any(report => report.Counts.RejectedMalicious > 0));
+    }
+
     [Fact]
     public void Honest_updates_are_rejected_at_the_configured_rate()
     {

@@ -9,6 +9,28 @@ public class OutageAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     /// <summary>The devices of a failed site are far from the next, so the uplink then limits an episode.</summary>
     private const string Plan = $"plan --sites 4 --model-size 1MB --environment public-5g --outages 1 {SpreadCells}";
 
+    /// <summary>From 12 sites on, every pair is a close call, so their tests could use up all runs.</summary>
+    [Fact]
+    [Trait("Category", "LongRandom")]
+    public void Many_close_calls_leave_the_runs_to_confirm_a_pair()
+    {
+        var reply = Ask("plan --devices 40 --deadline 2.5s --outages 1");
+
+        Assert.Matches(@"^Use \d+ sites in 1 shard: ", reply.Text);
+        Assert.DoesNotContain("way to meet it", reply.Text);
+    }
+
+    [Fact]
+    public void The_advised_total_can_be_swept_over_other_sites()
+    {
+        var advice = Ask("plan --sites 7 --devices 24 --deadline 1min --outages 1 --quick").GetPath("recommended.yaml");
+
+        var sweep = CommandReply.Ask("sweep --axis sites=4,5 --replications 1", scratch.NewFolder(), advice);
+
+        Assert.Equal(0, sweep.Accepted.ExitCode);
+        Assert.Contains("24 devices", sweep.Text);
+    }
+
     [Fact]
     public void Assumptions_are_changed_with_the_sites_down()
     {

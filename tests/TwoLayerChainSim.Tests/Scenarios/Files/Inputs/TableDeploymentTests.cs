@@ -2,6 +2,7 @@ using TwoLayerChainSim.Commands.Plan.Advice;
 using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Scenarios;
 using TwoLayerChainSim.Scenarios.Files.Inputs;
+using TwoLayerChainSim.Studies.Grids;
 using TwoLayerChainSim.Studies.Running;
 using TwoLayerChainSim.Tests.Laws;
 using TwoLayerChainSim.Tests.Model.Schemes;
@@ -48,14 +49,36 @@ public sealed class TableDeploymentTests
     public void A_total_overrules_the_table(int devices, params string[] size) =>
         Assert.Equal(devices, Read([.. Table, .. size]).Settings.World.DeviceCount);
 
-    /// <summary>Another total is spread evenly, which alone would relieve the fullest town.</summary>
-    [Fact]
-    public void A_plan_tries_other_totals_only_for_equal_sites()
+    /// <summary>The towns have 1, 3, 2 and 1 machines.</summary>
+    [Theory]
+    [InlineData("total-devices=4", 1, 1, 1, 1)]
+    [InlineData("total-devices=5", 1, 2, 1, 1)]
+    [InlineData("total-devices=8", 1, 4, 2, 1)]
+    [InlineData("total-devices=21", 3, 9, 6, 3)]
+    [InlineData("network.devices-per-mec=7", 4, 12, 8, 4)]
+    public void Another_total_keeps_the_proportions_of_the_sites(string size, params int[] devices)
     {
-        static PlanLever Create(params string[] keys) => new LeverCatalog(Read(keys)).CreateMoreDevices();
+        var nodes = ListNodes(CreateWorld([.. Table, Links, size])).ToList();
 
-        Assert.Empty(Create(Table).Steps);
-        Assert.NotEmpty(Create([.. Table, "total-devices=8"]).Steps);
+        Assert.Equal(devices, Towns.Select(town => nodes.Count(node => node == town)));
+    }
+
+    [Fact]
+    public void A_search_for_more_devices_limits_the_voters_of_the_fullest_site()
+    {
+        var scenario = Read([.. Table, "total-devices=140"]);
+
+        var most = new LeverCatalog(scenario).CreateMoreDevices().Steps[0];
+
+        Assert.InRange(scenario.Changed(most.Changes).Settings.World.MostDevicesPerMec, 80, 100);
+    }
+
+    [Fact]
+    public void Sampling_has_a_step_for_each_size_of_the_fullest_site()
+    {
+        var steps = new LeverCatalog(Read(Table)).ListRemedies().Single(lever => lever.Name == "sampling").Steps;
+
+        Assert.Equal(["sample-0.6", "sample-0.5", "sample-0.3"], steps.Select(step => step.Name));
     }
 
     [Fact]
