@@ -127,9 +127,8 @@ internal static class FaultTimeline
         }
 
         var lasting = point.Counts.Average(run => run.Recovery?.Seconds);
-        var remark = lasting is null
-            ? DescribeLongest(phases)
-            : $" In the long run, one takes {EstimateText.Seconds(lasting.Value)}.";
+        var longRun = lasting is null ? "" : $" In the long run, one takes {EstimateText.Seconds(lasting.Value)}.";
+        var remark = longRun + DescribeLongest(phases);
         return (table, stalled.Length == 0
             ? $"No episode stalls under {acting}{DescribeSlowdown(phases, lasting)}.{remark}"
             : $"{subject} stalls in {episodes} {Phrases.JoinFirst(stalled.Select(FormatNumbers))}{runs}{recovery}.");

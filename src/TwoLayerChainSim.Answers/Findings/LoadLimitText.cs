@@ -76,7 +76,8 @@ internal static class LoadLimitText
     public static string DescribePeriod(WorldOptions world) =>
         world.Chain.BlockPeriod.TotalSeconds > world.MaxTransactionsPerBlock * CheckingBound.GetSecondsPerCheck(world)
             ? FormattableString.Invariant(
-                $", in one block of {world.MaxTransactionsPerBlock:N0} ({NameBlockLimits(world)}) per period")
+                $"A period allows one block of {world.MaxTransactionsPerBlock:N0} transactions; try a larger ")
+                + $"{NameBlockLimits(world)}."
             : string.Empty;
 
     private static string NameBlockLimits(WorldOptions world) =>

@@ -48,7 +48,7 @@ internal sealed class LoadText(PlanStudy study, PlanState state)
 
     public string DescribeLimit() => Strongest is { } row
         ? $"At best, with {PlanWords.Names(row)}, the sites {DescribeRate(row)} of {FormatRate(row.Load!.Offered)} "
-            + $"transactions/s{DuringOutage}{LoadLimitText.DescribePeriod(study.ScenarioOf(row).Settings.World)}."
+            + $"transactions/s{DuringOutage}."
         : string.Empty;
 
     /// <summary>Says from which number on more shards stop helping; empty without hot transactions.</summary>
@@ -70,7 +70,9 @@ internal sealed class LoadText(PlanStudy study, PlanState state)
         var headroom = state.Best?.Load?.HigherOverload is { } higher
             ? $"Little headroom: {FormatRate(higher.Offered)} transactions/s overload the advice{DuringOutage}, "
                 + $"which then commits about {FormatRate(higher.Committed)}."
-            : string.Empty;
+            : state.Best is null && Strongest is { } strongest
+                ? LoadLimitText.DescribePeriod(study.ScenarioOf(strongest).Settings.World)
+                : string.Empty;
         ResolvedScenario[] scenarios = [.. rows.Select(study.ScenarioOf)];
         return
         [

@@ -9,7 +9,7 @@ public class WaitLimitTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("consensus.views-max", 1)]
     public void A_stall_names_the_limit_that_caused_it_also_in_the_stored_study(string key, int value)
     {
-        var reply = Ask($"--crashed 2 --set {key}={value}");
+        var reply = Ask($"--crashed 2 --set {key}={value} {StatedOptions.LeadersInTurn}");
         var repeated = CommandReply.Ask("run", scratch.NewFolder(), reply.GetPath("config.yaml"));
 
         Assert.Equal((3, 3), (reply.Result.ExitCode, repeated.Result.ExitCode));
@@ -28,7 +28,8 @@ public class WaitLimitTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         Assert.Equal(0, reply.Result.ExitCode);
         Assert.Contains("doubling over up to 2 failures in a row", reply.Text);
-        Assert.Matches(@"The longest takes 1[01]\.\d s", Ask("--crashed 2 --verbose").Text);
+        Assert.Matches(
+            @"The longest takes 1[01]\.\d s", Ask($"--crashed 2 --verbose {StatedOptions.LeadersInTurn}").Text);
     }
 
     private CommandReply Ask(string options) => CommandReply.Ask(

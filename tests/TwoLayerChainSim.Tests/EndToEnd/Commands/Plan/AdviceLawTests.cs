@@ -89,7 +89,7 @@ public class AdviceLawTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void A_close_call_gets_the_next_option_that_the_runs_confirm()
     {
         var plan = Ask($"plan --sites 20 --devices 20 --outages 1 --deadline 3s {Cells} --designs flchain "
-            + "--set plan.vary=['consensus.view-timeout=5s,1s'] --set plan.runs=400");
+            + $"--set plan.vary=['consensus.view-timeout=5s,1s'] --set plan.runs=400 {StatedOptions.LeadersInTurn}");
 
         Assert.Equal(0, plan.Result.ExitCode);
         Assert.Matches(@"^Use .*1 ?s: the cheapest .* clearly .* A cheaper one is too close to tell", plan.Text);

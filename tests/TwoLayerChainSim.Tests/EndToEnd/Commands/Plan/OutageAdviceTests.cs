@@ -118,7 +118,8 @@ public class OutageAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     public void A_survey_has_the_turn_of_the_site_that_is_down()
     {
         double Time(string option) => double.Parse(
-            Ask($"plan --sites 8 --devices 8 --shards 1 {option} {LeadersInTurn}").ReadRows("shards.csv")[0]["delay_s"]);
+            Ask($"plan --sites 8 --devices 8 --shards 1 {option} {LeadersInTurn}")
+                .ReadRows("shards.csv")[0]["delay_s"]);
 
         // One of eight episodes waits for the timeout of 3.5 s.
         Assert.InRange(Time("--outages 1") - Time("--outages 0"), 0.35, 1);

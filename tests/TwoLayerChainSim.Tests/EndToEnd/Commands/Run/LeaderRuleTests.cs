@@ -167,7 +167,7 @@ public class LeaderRuleTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Fact]
     public void A_plan_names_the_assumed_limit_that_closes_blocks_within_a_period() => Assert.Contains(
-        "one block of 500 (gmuc.batch-count) per period",
+        "one block of 500 transactions; try a larger gmuc.batch-count",
         Ask("plan --sites 4 --devices 4 --transactions 700 --set consensus.block-period=1s").Text);
 
     private static double[] ListDelays(CommandReply reply) =>
