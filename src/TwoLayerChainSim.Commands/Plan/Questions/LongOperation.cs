@@ -1,6 +1,5 @@
 using TwoLayerChainSim.Engine.Numerics;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
-using TwoLayerChainSim.Model.Schemes.World.Shards;
 using TwoLayerChainSim.Model.World.Traces;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Studies.Grids.Forecasts;
