@@ -116,6 +116,7 @@ internal sealed class Explainer(
             : reports.Where(report => report.Episode > _recovery!.Value.Onset);
         return [.. steady.Where(report => task is null || report.Task == task)];
     }
+
     /// <summary>Finds the critical path of an episode and measures the saving of each change.</summary>
     /// <param name="number">Number of the episode, from 1; null for the longest of those behind the mean.</param>
     /// <param name="threads">The number of parallel runs, at least 1.</param>

@@ -56,6 +56,13 @@ internal sealed partial record AccuracyTarget(Metric Value, Metric Time, Metric 
     /// <summary>All three metrics.</summary>
     public ImmutableArray<Metric> Metrics => [Value, Time, Censored];
 
+    /// <summary>Measures a scenario's targets by the plain score, and by the one that judges its models.</summary>
+    public static IEnumerable<Measurement> Measure(
+        IEnumerable<EpisodeReport> reports, ResolvedScenario scenario,
+        Func<EpisodeReport, double>? getSeconds = null) =>
+            new[] { LearningScore.Plain, LearningScore.Choose(scenario) }.Distinct()
+                .SelectMany(score => Measure(reports, scenario.Settings.Compare.TargetAccuracy, score, getSeconds));
+
     /// <summary>Returns a run's measurements for each task and target; none for a run without training.</summary>
     /// <param name="getSeconds">Returns the time with which an episode counts; null for its own.</param>
     public static IEnumerable<Measurement> Measure(

@@ -11,6 +11,9 @@ internal static class LastingFaults
     /// <summary>The longest rotation of the leaders that a run is lengthened to cover.</summary>
     public const int MaxRotation = 256;
 
+    /// <summary>The timed episodes per episode of warm-up, which is the first fifth of a run on shared sites.</summary>
+    public const int TimedPerWarmUp = 4;
+
     /// <summary>The rotations that are timed if leaders are drawn, or if the length of one is unknown.</summary>
     private const int UnevenRotations = 4;
 

@@ -11,9 +11,6 @@ namespace TwoLayerChainSim.Studies.Running;
 /// <param name="asked">The episodes that the user asked for.</param>
 internal sealed class RecoveredTimes(PlannedRun planned, int onset, int rotation, EpisodeReport[] asked)
 {
-    /// <summary>The timed episodes per episode of the warm-up of shared sites.</summary>
-    private const int TimedPerWarmUp = 4;
-
     /// <summary>The episodes after the onset in which a chain works off its queue of transactions.</summary>
     private const int BacklogEpisodes = 2;
 
@@ -54,8 +51,8 @@ internal sealed class RecoveredTimes(PlannedRun planned, int onset, int rotation
             if (_hasTransactions)
             {
                 // Their latency is measured after the warm-up of the sites, which must therefore cover the onset.
-                timed *= Rounding.Up((double)TimedPerWarmUp * (warmUp + BacklogEpisodes) / rotation);
-                warmUp = timed / TimedPerWarmUp;
+                timed *= Rounding.Up((double)LastingFaults.TimedPerWarmUp * (warmUp + BacklogEpisodes) / rotation);
+                warmUp = timed / LastingFaults.TimedPerWarmUp;
             }
 
             var change = new RunChange(warmUp + timed, world => world);
@@ -82,9 +79,7 @@ internal sealed class RecoveredTimes(PlannedRun planned, int onset, int rotation
         FaultSpec[] faults = [.. LastingFaults.List(scenario)];
         var delays = _means!.Where(mean => mean.Metric == Metrics.Delay)
             .ToDictionary(mean => mean.Task, mean => mean.Value);
-        return new[] { LearningScore.Plain, LearningScore.Choose(scenario) }.Distinct().SelectMany(
-            score => AccuracyTarget.Measure(asked, scenario.Settings.Compare.TargetAccuracy, score, GetSeconds));
-
+        return AccuracyTarget.Measure(asked, scenario, GetSeconds);
         double GetSeconds(EpisodeReport report)
         {
             var isFaulty = faults.Any(fault => fault.MayBeOn(report.Episode, report.EndedAt, report.EndedAt));

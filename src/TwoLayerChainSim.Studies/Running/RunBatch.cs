@@ -240,9 +240,7 @@ internal sealed class RunBatch
     private static ReplicationResult Measure(PlannedRun planned, SchemeRun run, List<EpisodeReport> reports)
     {
         var judging = LearningScore.Choose(planned.Scenario);
-        var targets = planned.Scenario.Settings.Compare.TargetAccuracy;
-        var timesToAccuracy = new[] { LearningScore.Plain, judging }.Distinct()
-            .SelectMany(score => AccuracyTarget.Measure(reports, targets, score));
+        var timesToAccuracy = AccuracyTarget.Measure(reports, planned.Scenario);
         var loadMetrics = run.Load is null ? [] : Measurement.Collect(LoadMetrics.All, run.Load);
         var ofEpisodes = TaskMetrics.Collect(run, reports, planned.WarmUpEpisodes);
         return ReplicationResult.Finished(planned.Key, [.. ofEpisodes, .. timesToAccuracy, .. loadMetrics]) with

@@ -1,5 +1,3 @@
-using TwoLayerChainSim.Studies.Running;
-
 namespace TwoLayerChainSim.Commands.Papers.Deployments;
 
 /// <summary>A comparison of the capacity of unevenly loaded shards with two public runs of BlockEmulator.</summary>
@@ -45,11 +43,8 @@ internal sealed class BlockEmulatorRuns() : Reproduction(
 
     private static double Replay(Measurement row, ReproductionSettings settings)
     {
-        // Nothing trains, so the user's images do not apply.
-        var scenario = (settings with { Data = null }).ReadScenario(
-            Scenario, "reproduce.yaml", "environment=metro-5g", row.Division,
-            FormattableString.Invariant($"transactions.cross-shard={row.CrossShare}"));
-        var run = new RunFactory(scenario, data: null).Create(replication: 0);
+        var crossShare = FormattableString.Invariant($"transactions.cross-shard={row.CrossShare}");
+        var run = TimedReplay.Create(settings, Scenario, [row.Division, crossShare]);
         run.Execute(CancellationToken.None);
         return run.Load!.TotalLoad!.Committed;
     }

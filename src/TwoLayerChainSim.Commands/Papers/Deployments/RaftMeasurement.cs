@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Model.Schemes.Chains;
-using TwoLayerChainSim.Studies.Running;
 
 namespace TwoLayerChainSim.Commands.Papers.Deployments;
 
@@ -44,12 +43,13 @@ internal sealed record RaftMeasurement(
             _ => string.Empty,
         };
 
-        // Nothing trains, so the user's images do not apply.
-        var scenario = (settings with { Data = null }).ReadScenario(
-            Scenario, "reproduce.yaml", "environment=metro-5g", $"network.mec-nodes={Members}", $"gmuc.shards={Shards}",
-            $"backbone.rate={RateMbps} Mbit/s", $"transactions.total={Offered}", $"faults=[{fault}]",
-            FormattableString.Invariant($"consensus.view-timeout={TimeoutSeconds} s"));
-        var run = new RunFactory(scenario, data: null).Create(replication: 0);
+        string[] keys =
+        [
+            $"network.mec-nodes={Members}", $"gmuc.shards={Shards}", $"backbone.rate={RateMbps} Mbit/s",
+            $"transactions.total={Offered}", $"faults=[{fault}]",
+            FormattableString.Invariant($"consensus.view-timeout={TimeoutSeconds} s"),
+        ];
+        var run = TimedReplay.Create(settings, Scenario, keys);
         run.Execute(CancellationToken.None);
 
         var blocks = run.World.MecChains.OfType<Chain>().First().Certified.Chain.Blocks;

@@ -31,14 +31,12 @@ internal sealed record TcpNetwork(
     {
         string[] changes =
         [
-            "environment=metro-5g", $"scheme={scheme}", $"backbone.transfer={transfer}", $"network.mec-nodes={Sites}",
+            $"scheme={scheme}", $"backbone.transfer={transfer}", $"network.mec-nodes={Sites}",
             $"learning.parameters={ModelBytes / sizeof(float)}", .. ListPortSettings(),
         ];
 
-        // Nothing trains, so the user's images do not apply.
-        var scenario = (settings with { Data = null }).ReadScenario(Scenario, "reproduce.yaml", changes);
         var change = IsSwitch ? null : new RunChange(Episodes: 1, world => world with { BackboneGraph = BuildGraph() });
-        var episode = new RunFactory(scenario, data: null).Create(replication: 0, change: change).RunEpisodes()[0];
+        var episode = TimedReplay.Create(settings, Scenario, changes, change).RunEpisodes()[0];
         return Metrics.Delay.Of(episode)!.Value - DelayStage.Training.Metric.Of(episode)!.Value;
     }
 

@@ -1,4 +1,3 @@
-using TwoLayerChainSim.Studies.Running;
 using static TwoLayerChainSim.Model.Consensus.ConsensusCatalog;
 
 namespace TwoLayerChainSim.Commands.Papers.Deployments;
@@ -65,13 +64,11 @@ internal sealed class TransactionLatencies() : Reproduction(
     {
         string[] keys =
         [
-            "environment=metro-5g", $"flchain.consensus={row.Protocol}", $"network.mec-nodes={row.Replicas}",
+            $"flchain.consensus={row.Protocol}", $"network.mec-nodes={row.Replicas}",
             $"transactions.total={row.PerSecond}", .. row.Keys,
         ];
 
-        // Nothing trains, so the user's images do not apply.
-        var scenario = (settings with { Data = null }).ReadScenario(Scenario, "reproduce.yaml", keys);
-        var run = new RunFactory(scenario, data: null).Create(replication: 0);
+        var run = TimedReplay.Create(settings, Scenario, keys);
         run.Execute(CancellationToken.None);
         return run.Load!.TotalLoad!.LatencySeconds ?? double.NaN;
     }

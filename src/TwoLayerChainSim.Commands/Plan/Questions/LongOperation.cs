@@ -16,9 +16,6 @@ internal static class LongOperation
     /// <summary>The timed episodes of concurrent tasks, whose queues settle slowly.</summary>
     private const int MinConcurrentEpisodes = 16;
 
-    /// <summary>The timed episodes per episode of warm-up, which is the first fifth of a run.</summary>
-    private const int TimedPerWarmUp = 4;
-
     /// <summary>Returns whether runs last whole rotations of the leaders, because some of them are faulty.</summary>
     public static bool CoversRotations(ResolvedScenario scenario) => IsLengthened(scenario) && scenario.RotatesLeaders;
 
@@ -42,7 +39,7 @@ internal static class LongOperation
             .Where(first => first <= Math.Max(2, settings.Episodes)).DefaultIfEmpty(1).Max();
 
         // The warm-up includes the onset, whose one-off costs do not recur.
-        var timed = Math.Max(CountTimed(settings.Episodes), TimedPerWarmUp * lastOnset);
+        var timed = Math.Max(CountTimed(settings.Episodes), LastingFaults.TimedPerWarmUp * lastOnset);
         timed = Math.Max(timed, world.Tasks > 1 ? MinConcurrentEpisodes : 1);
 
         var rotation = LastingFaults.CountRotation(run.Scenario);
@@ -52,13 +49,14 @@ internal static class LongOperation
             timed = rotation * Rounding.Up((double)timed / rotation);
         }
 
-        var episodes = Flag.Episodes.Set(timed + (timed / TimedPerWarmUp)) with { Overlay = Overlay.Chosen };
+        var warmUp = timed / LastingFaults.TimedPerWarmUp;
+        var episodes = Flag.Episodes.Set(warmUp + timed) with { Overlay = Overlay.Chosen };
         var longer = run.Scenario.With(episodes).Scenario ?? run.Scenario;
         return run with { Scenario = longer, Size = WorkEstimate.EstimateRun(longer) };
     }
 
     /// <summary>Counts the episodes of a run that follow its warm-up.</summary>
-    public static int CountTimed(int episodes) => episodes - (episodes / (TimedPerWarmUp + 1));
+    public static int CountTimed(int episodes) => episodes - (episodes / (LastingFaults.TimedPerWarmUp + 1));
 
     /// <summary>Builds a run that lasts until a load of single transactions is measured.</summary>
     /// <param name="hasTargets">True if many runs test a target, so that each can start at another moment.</param>

@@ -36,7 +36,7 @@ public class LoadAndSiteTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.StartsWith("Use 3 shards", Ask($"{City} --transactions 8000 --set {setting}").Text);
     }
 
-    /// <summary>The hot one of S shards has (0.2 + 0.8 / S) × (2 − 1 / S) entries per transaction.</summary>
+    /// <summary>The hot one of S shards has 0.2 + 0.8 × (2 − 1 / S) / S entries per transaction.</summary>
     [Theory]
     [InlineData(4000, "^Use 3 shards")]
     [InlineData(16000, "^Every number of shards is overloaded.* Even 100 shards could not")]
