@@ -42,10 +42,12 @@ internal sealed class LeverSearch(
     private const double TolerantStake = 0.75;
 
     /// <summary>
-    /// The attempts to confirm an estimate: the number of steps beyond it, and the permitted probability of a false
-    /// confirmation. The probabilities add up to 5 %. One late run ends an attempt, so the next step comes next.
+    /// The attempts to confirm an estimate: the number of steps beyond it, the permitted probability of a false
+    /// confirmation, and the stake. The probabilities add up to 5 %. One late run ends an attempt with the full stake,
+    /// so the estimate gets a second, longer one.
     /// </summary>
-    private static readonly (int ExtraSteps, double Error)[] Attempts = [(0, 0.04), (1, 0.007), (2, 0.002), (4, 0.001)];
+    private static readonly (int ExtraSteps, double Error, double Stake)[] Attempts =
+        [(0, 0.04, 1), (0, 0.005, TolerantStake), (1, 0.003, 1), (2, 0.001, 1), (4, 0.001, 1)];
 
     /// <summary>
     /// True if a device's outage can make a rare run arbitrarily slow. A 95th percentile tolerates such a run, but
@@ -116,12 +118,12 @@ internal sealed class LeverSearch(
         var lever = estimate.Lever;
         var result = estimate;
         var last = lever.Steps.Length - 1;
-        var attempts = Attempts
-            .Select(attempt => (Index: Math.Min(estimate.StepIndex + attempt.ExtraSteps, last), attempt.Error))
-            .DistinctBy(attempt => attempt.Index);
-        foreach (var (index, error) in attempts)
+        var attempts =
+            from attempt in Attempts
+            select (Index: Math.Min(estimate.StepIndex + attempt.ExtraSteps, last), attempt.Error, attempt.Stake);
+        foreach (var (index, error, stake) in attempts.DistinctBy(attempt => (attempt.Index, attempt.Stake)))
         {
-            var (meetsTargets, samples) = Test(lever.Steps[index], error);
+            var (meetsTargets, samples) = Test(lever.Steps[index], error, stake);
             if (meetsTargets is null)
             {
                 break;
@@ -143,7 +145,7 @@ internal sealed class LeverSearch(
     {
         var (lever, first) = (estimate.Lever, estimate.StepIndex);
         LeverResult? Judge(int index) =>
-            Test(lever.Steps[index], TotalError, TolerantStake, MaxRunsAtLimit) is ({ } isMet, var samples)
+            Test(lever.Steps[index], TotalError, TolerantStake) is ({ } isMet, var samples)
                 ? CreateResult(lever, index, isMet, samples)
                 : null;
         bool Passes(int index) => Judge(index)?.Status == LeverStatus.Confirmed;
@@ -167,11 +169,12 @@ internal sealed class LeverSearch(
     /// inequality). For a 95th percentile and an error of 4 %, that takes 63 runs without a late episode.
     /// </remarks>
     /// <param name="stake">The share of the evidence that each run puts at risk.</param>
-    /// <param name="maxRuns">The most runs. Beyond the usual number, the evidence must favour the step.</param>
     /// <returns>The outcome, which is null if the runs ended too early, and the runs that were used.</returns>
     private (bool? MeetsTargets, ImmutableArray<PlanSample> Samples) Test(
-        PlanVariation step, double error, double stake = 1, int maxRuns = MaxConfirmationRuns)
+        PlanVariation step, double error, double stake)
     {
+        // Beyond the usual number of runs, the evidence must favour the step.
+        var maxRuns = stake < 1 ? MaxRunsAtLimit : MaxConfirmationRuns;
         var evidence = targets.Select(_ => 1.0).ToArray();
         var samples = new List<PlanSample>();
         foreach (var run in runs(step, FirstNewReplication))

@@ -42,14 +42,17 @@ public class LeverSearchTests
         Assert.Single(_executed);
     }
 
-    [Fact]
-    public void A_late_episode_during_the_confirmation_leads_to_the_next_step()
+    [Theory]
+    [InlineData(1000, 31)]
+    [InlineData(10, 32)]
+    public void Only_frequent_late_episodes_during_the_confirmation_lead_to_the_next_step(int interval, int expected)
     {
-        var search = CreateSearch((step, replication) => 90 - (2 * step) + (replication == 70 ? 3 : 0));
+        bool IsLate(int replication) => replication >= 70 && (replication - 70) % interval == 0;
+        var search = CreateSearch((step, replication) => 90 - (2 * step) + (IsLate(replication) ? 3 : 0));
 
         var result = search.Confirm(search.Estimate(Lever)!);
 
-        Assert.Equal((32, LeverStatus.Confirmed), (result.StepIndex, result.Status));
+        Assert.Equal((expected, LeverStatus.Confirmed), (result.StepIndex, result.Status));
     }
 
     [Fact]
