@@ -4,6 +4,7 @@ using TwoLayerChainSim.Model.Schemes.World;
 using TwoLayerChainSim.Scenarios.Files.Inputs;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Studies.Grids;
+using TwoLayerChainSim.Studies.Running;
 using TwoLayerChainSim.Studies.Statistics;
 using TwoLayerChainSim.Studies.Tables;
 
@@ -126,7 +127,12 @@ internal static class FaultTimeline
             return (table, "The stop comes after the episodes of the table.");
         }
 
-        var lasting = point.Counts.Average(run => run.Recovery?.Seconds);
+        // The mean under a total load is that of the steady state, which follows the onset too.
+        var isSteady = point.Settings.World.Transactions.Total > 0
+            && LastingFaults.List(point.Run.Scenario).Any(faults.Contains);
+        var lasting = isSteady
+            ? means.Episodes.Max(entry => means.GetMean(entry.Task, episode: null, Metrics.Delay))
+            : point.Counts.Average(run => run.Recovery?.Seconds);
         var longRun = lasting is null ? "" : $" In the long run, one takes {EstimateText.Seconds(lasting.Value)}.";
         var remark = longRun + DescribeLongest(phases);
         return (table, stalled.Length == 0

@@ -27,7 +27,7 @@ internal static class RecoveryText
                where !point.Run.Scenario.RotatesLeaders && point.Counts.Any(run => run.LeaderChanges is not null)
                select point.Counts.Average(run => run.Recovery?.OneOffSeconds ?? 0),
         ];
-        var text = $"Mean times leave out the onset of the faults{rotations}{source}.";
+        var text = $"Mean times and energies leave out the onset of the faults{rotations}{source}.";
         if (costs.Length == 0)
         {
             return text;

@@ -76,8 +76,12 @@ internal static class ToleranceText
         var noun = ofNodes ? ValidatorText.NameMember(point) : "voter";
         var subject = $"a vote of {Phrases.Count([members], noun)} ({entry.Name}) tolerates";
 
+        // Named sites of the only chain meet in every run, so the runs show whether their stakes are tolerated.
+        var isTolerated = ofNodes && members == world.MecNodes && faulty == victims && point.HasToleratedSites()
+            && faults.All(fault => fault.Select is { Count: 0, Fraction: 0 } && !point.IsMissedBy(fault));
+
         // The opening of the answer has the numbers of a vote that broke.
-        if (faulty > bound && !(ofNodes && point.FindCause() == FailureCause.TooManyFaultySites))
+        if (faulty > bound && !isTolerated && !(ofNodes && point.FindCause() == FailureCause.TooManyFaultySites))
         {
             var isCounted = point.Counts.Any(run => run.SiteVotes?.Worst.Faulty == faulty);
             var isCertain = ofNodes && (isCounted || (members == world.MecNodes && faults.Length == 0));

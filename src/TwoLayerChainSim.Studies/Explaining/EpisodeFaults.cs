@@ -29,13 +29,19 @@ internal sealed class EpisodeFaults(WorldOptions options, EpisodeReport episode,
         return NewOutages.Any() ? world => world with { Faults = new([.. faults]) } : null;
     }
 
-    /// <summary>Returns a description and a change of the world's options for each fault.</summary>
+    /// <summary>Returns a description and a change of the world's options for each fault and pause.</summary>
     public IEnumerable<(string Condition, Func<WorldOptions, WorldOptions> World)> ListRemovals()
     {
         if (options.Attacks is { MalfunctioningMecNodes: > 0, MalfunctionStrength: > 0 })
         {
             var attacks = options.Attacks with { LastMalfunction = episode.Episode - 1 };
             yield return ("if no MEC node malfunctioned", world => world with { Attacks = attacks });
+        }
+
+        if (options.Chain.HasBlockPeriod)
+        {
+            var chain = options.Chain with { BlockPeriod = SimDuration.Zero };
+            yield return ("without the block period", world => world with { Chain = chain });
         }
 
         foreach (var fault in Active)

@@ -6,6 +6,9 @@ internal static class TaskMetrics
     public static Metric TimedEpisodes { get; } = new(
         "episodes_timed", "1", "Episodes of a task that ended while all tasks were active, if their models differ.");
 
+    /// <summary>Returns whether timeouts add to a metric. Devices stay awake, so that includes their energy.</summary>
+    public static bool DependsOnTimeouts(Metric metric) => metric.Unit is "s" or "J";
+
     /// <summary>Returns <see cref="TimedEpisodes"/> for each task; nothing if the tasks are equal.</summary>
     public static IEnumerable<Measurement> CountTimedEpisodes(SchemeRun run, IReadOnlyList<EpisodeReport> timed) =>
         run.Load is { HasUnequalTasks: true }
@@ -72,8 +75,10 @@ internal static class TaskMetrics
             return ofEpisodes;
         }
 
-        // Under a load of transactions, only the times of the steady state count.
-        var steady = Measurement.Collect(run.Load.SteadyEpisodes).Where(one => one.Metric.Unit == "s");
+        // Under a load of transactions, only the times of the steady state count. Lasting faults add the energies.
+        var hasLastingFaults = run.World.Options.Faults.ListLasting(run.World.Options.MecNodes).Any();
+        var steady = Measurement.Collect(run.Load.SteadyEpisodes)
+            .Where(one => hasLastingFaults ? DependsOnTimeouts(one.Metric) : one.Metric.Unit == "s");
         var concurrent = Measurement
             .Collect(run.Tasks.Count > 1 ? [.. timed, .. run.Load.LaterEpisodes] : [], warmUpEpisodes)
             .Where(measurement => !measurement.Metric.IsAdditive);

@@ -18,10 +18,7 @@ internal static class LastingFaults
     private const int UnevenRotations = 4;
 
     public static IEnumerable<FaultSpec> List(ResolvedScenario scenario) =>
-        from fault in scenario.Settings.World.Faults.Faults
-        where fault is { IsNothing: false, Ends: false, On: not FaultTarget.Leaders }
-        where fault.Layers.HasFlag(ChainLayers.Global) && fault.CountFaultySites(scenario.Settings.World.MecNodes) > 0
-        select fault;
+        scenario.Settings.World.Faults.ListLasting(scenario.Settings.World.MecNodes);
 
     /// <summary>Finds the last episode that the onset can delay, and the rotation that follows it.</summary>
     /// <returns>Null if no such fault has begun, or if the run has no time of its own after it.</returns>

@@ -6,7 +6,7 @@ using TwoLayerChainSim.Studies.Storage;
 
 namespace TwoLayerChainSim.Studies.Running;
 
-/// <summary>The mean times of a run under lasting faults: after their onset, and over whole rotations.</summary>
+/// <summary>The mean times and energies under lasting faults: after their onset, and over whole rotations.</summary>
 /// <param name="onset">The last episode that the beginning of the faults can delay.</param>
 /// <param name="asked">The episodes that the user asked for.</param>
 internal sealed class RecoveredTimes(PlannedRun planned, int onset, int rotation, EpisodeReport[] asked)
@@ -80,6 +80,7 @@ internal sealed class RecoveredTimes(PlannedRun planned, int onset, int rotation
         var delays = _means!.Where(mean => mean.Metric == Metrics.Delay)
             .ToDictionary(mean => mean.Task, mean => mean.Value);
         return AccuracyTarget.Measure(asked, scenario, GetSeconds);
+
         double GetSeconds(EpisodeReport report)
         {
             var isFaulty = faults.Any(fault => fault.MayBeOn(report.Episode, report.EndedAt, report.EndedAt));
@@ -92,7 +93,8 @@ internal sealed class RecoveredTimes(PlannedRun planned, int onset, int rotation
         _means =
         [
             .. TaskMetrics.Collect(run, reports, warmUpEpisodes: reports.Max(report => report.Episode) - timed)
-                .Where(one => one is { Episode: null, Metric: Metric<EpisodeReport> { Unit: "s", HasMean: true } }),
+                .Where(one => one is { Episode: null, Metric: Metric<EpisodeReport> { HasMean: true } })
+                .Where(one => TaskMetrics.DependsOnTimeouts(one.Metric)),
             .. _hasTransactions
                 ? Measurement.Collect(LoadMetrics.All, run.Load!).Where(one => one.Metric.Unit == "s")
                 : [],

@@ -50,6 +50,8 @@ internal sealed class SiteFault(string yaml)
 
     public int[] Sites { get; } = [.. Regex.Match(yaml, @"(?<=nodes: \[)[^]]+").Value.Split(',').Select(int.Parse)];
 
+    public bool Lasts => Find("to-episode") is null && Find("stop") is null;
+
     public bool Lies => Kind is not ("mec-down" or "crash" or "silent" or "partition");
 
     public bool IsActive(int episode, double seconds) =>

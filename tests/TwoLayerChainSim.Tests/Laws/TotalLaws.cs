@@ -21,7 +21,9 @@ internal static class TotalLaws
     private static IEnumerable<Instance> Every_amount_has_a_total_over_the_tasks(RunFiles run) =>
         from metric in run.Metrics.Where(IsAmount).Select(row => row["metric"]).Distinct()
         where HasConcurrentTasks(run) && !HasUnequalModels(run)
-        let sum = run.ListSeries(metric).GroupBy(row => row.Round.Task).Sum(task => task.Average(row => row.Value))
+        let sum = IsAfterRecovery(run, metric)
+            ? run.Totals[metric].Where(row => row.Has("task")).Sum(row => row.Value)
+            : run.ListSeries(metric).GroupBy(row => row.Round.Task).Sum(task => task.Average(row => row.Value))
         select Near(GetTotal(run, metric), sum, tolerance: 1e-7);
 
     private static IEnumerable<Instance> Totals_of_counts_and_pay_match_the_devices(RunFiles run)
@@ -34,7 +36,11 @@ internal static class TotalLaws
         double Sum(Func<Row, double> read) => run.Devices.Sum(read) / run.Devices.Max(device => device.Round.Episode);
         yield return Near(GetTotal(run, "devices_selected"), Sum(device => device.IsSet("selected") ? 1 : 0));
         yield return Near(GetTotal(run, "updates_aggregated"), Sum(device => device["update"] == "used" ? 1 : 0));
-        yield return AtLeast(GetTotal(run, "energy"), Sum(device => device.ReadNumber("compute_energy_j")));
+        if (!IsAfterRecovery(run, "energy"))
+        {
+            yield return AtLeast(GetTotal(run, "energy"), Sum(device => device.ReadNumber("compute_energy_j")));
+        }
+
         yield return Near(GetTotal(run, "payment"), Sum(device => device.ReadNumber("payment")), tolerance: 1e-6);
     }
 
@@ -56,6 +62,11 @@ internal static class TotalLaws
     private static bool IsAmount(Row row) => row["unit"] is "B" or "J"
         ? row["metric"] != "storage" && row.ReadInt("episode") > 0
         : row["metric"] is "payment" or "gas" or "messages_gmuc" or "messages_lmuc" or "lost" or "view_changes";
+
+    /// <summary>Under lasting faults, a mean energy is not that of the reported episodes.</summary>
+    private static bool IsAfterRecovery(RunFiles run, string metric) =>
+        metric.StartsWith("energy", StringComparison.Ordinal)
+        && (run.Sites.Faults.Any(fault => fault.Lasts) || run.Keys["faults"].Contains("link-down"));
 
     private static bool HasConcurrentTasks(RunFiles run) =>
         run.Metrics.Any(row => row.Round is (Task: > 0, Episode: 1));

@@ -235,4 +235,11 @@ public sealed record FaultPlan(ImmutableArray<FaultSpec> Faults)
 
     /// <summary>Creates a plan of the given faults.</summary>
     public static FaultPlan Of(params ImmutableArray<FaultSpec> faults) => new(faults);
+
+    /// <summary>Lists the faults that keep some of the sites from leading for good.</summary>
+    internal IEnumerable<FaultSpec> ListLasting(int sites) =>
+        from fault in Faults
+        where fault is { IsNothing: false, Ends: false, On: not FaultTarget.Leaders }
+        where fault.Layers.HasFlag(ChainLayers.Global) && fault.CountFaultySites(sites) > 0
+        select fault;
 }

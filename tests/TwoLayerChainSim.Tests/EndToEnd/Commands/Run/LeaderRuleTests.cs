@@ -136,6 +136,54 @@ public class LeaderRuleTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.InRange(Measure("hotstuff") - Measure("pbft"), 0.9 * 3 * 4 * Timeout / 12, 1.1 * 3 * 4 * Timeout / 12);
     }
 
+    [Theory]
+    [InlineData("pbft", "", "0")]
+    [InlineData("hotstuff", "", "0")]
+    [InlineData("pbft", "--tasks 2", "")]
+    [InlineData("pbft", "--transactions 100", "0")]
+    public void The_energy_is_that_of_a_long_operation(string protocol, string load, string task)
+    {
+        var command = $"run --sites 12 --devices 24 --crashed 2 --model-size 4kB --consensus {protocol} {Timed} {load}";
+
+        var lasting = Ask($"{command.Trim()} --episodes 50").ReadRows("metrics.csv")
+            .Where(row => row["metric"] == "energy" && row["episode"] is not ("" or "1" or "2"))
+            .Sum(row => double.Parse(row["value"])) / 48;
+
+        var brief = Ask($"{command.Trim()} --episodes 4").Measure("energy", ("task", task));
+        Assert.InRange(brief / lasting, 0.9, 1.1);
+    }
+
+    [Fact]
+    public void The_slowdown_under_a_load_leaves_out_the_election()
+    {
+        var run = Ask("run --sites 8 --devices 8 --shards 2 --transactions 1000 --replications 1 "
+            + "--set faults=[{kind:~partition,nodes:~[0],from-episode:~2}]");
+
+        Assert.Contains("No episode stalls", run.Text);
+        Assert.DoesNotContain("times as long", run.Text);
+    }
+
+    [Fact]
+    public void A_named_site_with_little_stake_is_no_risk() => Assert.DoesNotContain(
+        "too many faulty",
+        Ask($"run --sites 10 --devices 10 --consensus pos --set consensus.stake-skew=1 {Timed} --verbose "
+            + "--set faults=[{kind:~mec-down,nodes:~[9]}]").Text);
+
+    /// <summary>A third of the pairs are neighbours, which delay one of five blocks by three timeouts.</summary>
+    [Fact]
+    public void A_plan_meets_the_dead_neighbours_of_IBFT_as_often_as_a_long_run()
+    {
+        var plan = Ask("plan --sites 7 --devices 7 --model-size 4kB --consensus ibft --outages 2 --deadline 8s "
+            + "--designs flchain");
+
+        Assert.Equal(4, plan.Result.ExitCode);
+    }
+
+    [Fact]
+    public void Why_offers_to_remove_the_block_period() => Assert.Contains(
+        "less without the block period",
+        Ask($"why --sites 7 --devices 28 --set consensus.block-period=2s {Timed}").Text);
+
     [Fact]
     public void The_latency_of_transactions_leaves_out_the_election()
     {
