@@ -16,6 +16,9 @@ namespace TwoLayerChainSim.Model.Learning.Quality;
 /// </remarks>
 internal static class Watermark
 {
+    /// <summary>The standard deviations that a correlation exceeds by chance in 1 of 30,000 pairs.</summary>
+    private const double ChanceDeviations = 4;
+
     /// <summary>The period of the sequence.</summary>
     public const int Period = (1 << 15) - 1;
 
@@ -69,15 +72,19 @@ internal static class Watermark
     public static bool[] AreCopies(IReadOnlyList<ModelUpdate> updates, int episode, double snrDb)
     {
         double[] thresholds = [.. updates.Select(update => ComputeCopyThreshold(update.Delta.Span, snrDb))];
+        double[] floors = [.. updates.Select(GetFloor)];
         var indices = Enumerable.Range(0, updates.Count);
         return [.. indices.Select(suspect => indices.Any(author => IsCopyOf(suspect, author)))];
 
         bool IsCopyOf(int suspect, int author) => suspect != author
             && Correlation(updates[suspect].Delta.Span, updates[author].Device, episode)
-                > Math.Max(thresholds[author], GetReachOfNoise(updates[suspect]));
+                > Math.Max(thresholds[author], floors[suspect]);
 
-        // The suspect's privacy noise can be far larger than the watermark of an author with a larger budget.
-        static double GetReachOfNoise(ModelUpdate update) => update.Noise.Reach * Math.Sqrt(update.Delta.Length);
+        // The suspect's privacy noise can be far larger than the watermark of an author with a larger budget. So can
+        // the chance correlation of its update, beside an author whose update is tiny.
+        double GetFloor(ModelUpdate update, int index) => Math.Max(
+            update.Noise.Reach * Math.Sqrt(update.Delta.Length),
+            Math.Min(thresholds[index], ChanceDeviations * Rms(update.Delta.Span) * Math.Sqrt(update.Delta.Length)));
     }
 
     /// <summary>

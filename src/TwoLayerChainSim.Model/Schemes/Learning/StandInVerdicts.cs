@@ -16,6 +16,9 @@ internal sealed class StandInVerdicts(
     /// <summary>In trained runs, the check excludes most attackers at z = 3, and few at z = 2.</summary>
     private const double MaxUnnoticedAlieZ = 2.5;
 
+    /// <summary>In trained runs, RONI passes −0.1 times the honest mean.</summary>
+    private const double MaxUnnoticedStepBack = 0.1;
+
     /// <summary>The malicious devices that did not tamper with their latest update.</summary>
     private readonly HashSet<int> _behaving = [];
 
@@ -91,14 +94,13 @@ internal sealed class StandInVerdicts(
         var onLabels = MisbehaviourCatalog.FindAttack(attacks.LabelAttack);
         if (check == QualityCheck.Watermark)
         {
-            // Noise that is far larger than an update resembles some other device's watermark by chance.
-            return onUpdates == LearningAttacks.CopiedUpdate
-                || (onUpdates == LearningAttacks.WhiteNoise && attacks.UpdateStrength >= 1);
+            return onUpdates == LearningAttacks.CopiedUpdate;
         }
 
-        // Only the reference check looks for copies, and for values beyond the honest ones. Neither shows the labels.
-        if (check != QualityCheck.Reference
-            && (onUpdates == LearningAttacks.CopiedUpdate || onUpdates == InformedAttacks.Fang))
+        // Only the reference check looks for copies, and a cosine misses values beyond the honest ones.
+        // Neither attack shows the labels.
+        if ((check != QualityCheck.Reference && onUpdates == LearningAttacks.CopiedUpdate)
+            || (check == QualityCheck.Cosine && onUpdates == InformedAttacks.Fang))
         {
             return false;
         }
@@ -112,14 +114,16 @@ internal sealed class StandInVerdicts(
         var hidesLabels =
             onUpdates.HidesLabels && (onUpdates != InformedAttacks.WithinBounds || check != QualityCheck.Roni);
         return (onLabels.UnnoticedUpTo == 0 && !hidesLabels)
-            || (attacks.UpdateStrength > onUpdates.UnnoticedUpTo && !IsBlindTo(onUpdates, check));
+            || (attacks.UpdateStrength > onUpdates.UnnoticedUpTo && !IsBlindTo(onUpdates, attacks, check));
     }
 
-    /// <summary>A cosine ignores an update's length, and a shift of all parameters hardly raises the loss.</summary>
-    private static bool IsBlindTo(LearningAttack attack, QualityCheck check) => check switch
+    /// <summary>A cosine ignores an update's length. A shift or a short step back hardly raises the loss.</summary>
+    private static bool IsBlindTo(LearningAttack attack, AttackOptions attacks, QualityCheck check) => check switch
     {
-        QualityCheck.Cosine => attack == InformedAttacks.ModelReplacement || attack == LearningAttacks.WhiteNoise,
-        QualityCheck.Roni => attack == LearningAttacks.AbsoluteNoise,
+        QualityCheck.Cosine => attack == InformedAttacks.ModelReplacement || attack == LearningAttacks.WhiteNoise
+            || attack == LearningAttacks.AbsoluteNoise,
+        QualityCheck.Roni => attack == LearningAttacks.AbsoluteNoise
+            || (attack == InformedAttacks.InnerProduct && attacks.UpdateStrength <= MaxUnnoticedStepBack),
         _ => false,
     };
 

@@ -51,6 +51,9 @@ public class UntrainedAgreementTests(TinyStudy scratch, ITestOutputHelper output
     [InlineData("watermark", "copy", 1)]
     [InlineData("cosine", "copy", 0)]
     [InlineData("cosine", "noise", 0)]
+    [InlineData("watermark", "absolute", 0)]
+    [InlineData("cosine", "absolute", 0)]
+    [InlineData("roni", "ipm-weak", 0)]
     [InlineData("roni", "absolute", 0)]
     [InlineData("roni", "within-bounds", 1)]
     public void Each_check_notices_the_same_attacks_in_both_modes(string check, string attack, double excluded)
@@ -60,6 +63,15 @@ public class UntrainedAgreementTests(TinyStudy scratch, ITestOutputHelper output
 
         // An exclusion starts with the second of the two episodes.
         Assert.Equal((excluded / 2, excluded / 2), MeasureBoth(reply, "excluded_malicious"));
+    }
+
+    [Fact]
+    public void A_tiny_update_makes_no_honest_one_a_copy()
+    {
+        var reply = SweepModes("--sites 1 --devices 10 --attackers 30% --episodes 3 --replications 1 "
+            + "--attack free-rider-noise --set two-layer.quality-check=watermark");
+
+        Assert.Equal((0, 0), MeasureBoth(reply, "excluded_honest"));
     }
 
     [Theory]
