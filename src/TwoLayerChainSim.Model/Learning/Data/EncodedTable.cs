@@ -69,19 +69,19 @@ internal sealed record EncodedTable(
     }
 
     /// <summary>Divides a total in the proportions of the sites, by largest remainders.</summary>
-    /// <returns>At least one device for each site.</returns>
-    public int[] ScaleSites(int total)
+    /// <param name="least">The fewest devices of a site.</param>
+    public int[] ScaleSites(int total, int least)
     {
-        int[] sizes = [.. Sites.Select(_ => 1)];
+        int[] sizes = [.. Sites.Select(_ => least)];
         var (left, weight) = ((long)total, Sites.Sum(site => (long)site.DeviceCount));
         List<(int Site, long Remainder)> remainders = [];
         foreach (var (index, site) in Sites.Index().OrderBy(entry => entry.Item.DeviceCount))
         {
-            // The smallest sites come first. Each whose share is below one gets a device, and the others share less.
+            // The smallest sites come first. Each whose share is too small gets the least, and the others share less.
             var (whole, remainder) = Math.DivRem(left * site.DeviceCount, weight);
-            if (whole < 1)
+            if (whole < least)
             {
-                (left, weight) = (left - 1, weight - site.DeviceCount);
+                (left, weight) = (left - least, weight - site.DeviceCount);
                 continue;
             }
 

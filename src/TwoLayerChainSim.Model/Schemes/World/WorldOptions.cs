@@ -93,10 +93,11 @@ public sealed record WorldOptions
     /// <summary>The devices of each site in a table's order, for any total; null if they are divided evenly.</summary>
     /// <remarks>Equal sites would relieve the fullest one, so that more devices could be faster than fewer.</remarks>
     internal int[]? DevicesOfTableSites =>
-        TableDevices ?? (HasUnequalSitesOfTable ? Learning.Table!.ScaleSites(DeviceCount) : null);
+        TableDevices ?? (HasUnequalSitesOfTable ? Learning.Table!.ScaleSites(DeviceCount, least: TasksPerSite) : null);
 
     /// <summary>Like <see cref="DevicesPerMec"/>, but at the fullest site of a table.</summary>
-    internal int MostDevicesPerMec => DevicesOfTableSites?.Max() ?? DevicesPerMec;
+    internal int MostDevicesPerMec =>
+        (DevicesOfTableSites?.Max() + TasksPerSite - 1) / TasksPerSite ?? DevicesPerMec;
 
     /// <summary>The ratio of a table's fullest site to its mean site, which other totals keep; else 1.</summary>
     internal double Crowding => HasUnequalSitesOfTable
@@ -117,7 +118,10 @@ public sealed record WorldOptions
     private bool HasTotal => TotalDevices > (long)CellsOfAllTasks * (DevicesPerMec - 1)
         && TotalDevices <= (long)CellsOfAllTasks * DevicesPerMec;
 
-    private bool HasUnequalSitesOfTable => DeviceList is null && HasSitesOfTable && HasOneTaskPerSite
+    private int TasksPerSite => Math.Max(1, CellsOfAllTasks / MecNodes);
+
+    private bool HasUnequalSitesOfTable => DeviceList is null && HasSitesOfTable
+        && (HasOneTaskPerSite || CellsPerTask == MecNodes)
         && Learning.Table!.Sites.Any(site => site.DeviceCount != Learning.Table.Sites[0].DeviceCount);
 
     private bool OverrulesTable => HasTotal && TotalDevices != Learning.Table?.DeviceCount;

@@ -43,13 +43,15 @@ internal sealed record CommitteeGroup(CommitteeOf Kind, double Count, int Member
     public static int[] ListCellSizes(ResolvedScenario scenario)
     {
         var world = scenario.Settings.World;
-        var devicesByCell = DeviceFile.CountDevicesByCell(scenario);
-        if (devicesByCell.Count == 0)
+        var devicesByCell = DeviceFile.CountDevicesByCell(scenario) is { Count: > 0 } listed
+            ? listed
+            : world.DevicesOfTableSites;
+        if (devicesByCell is null)
         {
-            return world.DevicesOfTableSites ?? [world.DevicesPerMec];
+            return [world.DevicesPerMec];
         }
 
-        // The tasks in a cell share its listed devices equally.
+        // The tasks in a cell share its devices equally.
         var tasksByCell = FederatedTask.TasksOfCells(world);
         return
         [

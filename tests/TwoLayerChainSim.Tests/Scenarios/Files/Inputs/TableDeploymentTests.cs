@@ -63,6 +63,16 @@ public sealed class TableDeploymentTests
         Assert.Equal(devices, Towns.Select(town => nodes.Count(node => node == town)));
     }
 
+    [Theory]
+    [InlineData(14, 2, 6, 4, 2)]
+    [InlineData(9, 2, 3, 2, 2)]
+    public void Tasks_at_all_sites_keep_the_proportions_too(int total, params int[] devices)
+    {
+        var world = CreateWorld([.. Table, Links, $"total-devices={total}", "load.tasks=2", "load.task-cells=0"]);
+
+        Assert.Equal(devices, Towns.Select(town => ListNodes(world).Count(node => node == town)));
+    }
+
     [Fact]
     public void A_search_for_more_devices_limits_the_voters_of_the_fullest_site()
     {
