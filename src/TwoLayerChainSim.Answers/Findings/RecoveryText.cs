@@ -15,7 +15,7 @@ internal static class RecoveryText
         }
 
         var rotates = timed.Any(point => point.Run.Scenario.RotatesLeaders);
-        var rotations = rotates ? ", and cover whole rotations of the leaders" : "";
+        var rotations = rotates ? ", over whole rotations of the leaders" : "";
         var longest = timed.SelectMany(point => point.Counts).Where(run => run.Recovery is { IsOwn: false })
             .Max(run => run.Recovery?.Episodes);
         var source = longest is null ? "" : $" (up to {Phrases.Count([longest.Value], "episode")} without training)";
@@ -27,7 +27,8 @@ internal static class RecoveryText
                where !point.Run.Scenario.RotatesLeaders && point.Counts.Any(run => run.LeaderChanges is not null)
                select point.Counts.Average(run => run.Recovery?.OneOffSeconds ?? 0),
         ];
-        var text = $"Mean times and energies leave out the onset of the faults{rotations}{source}.";
+        var text =
+            $"Mean times and energies are those of a long operation with the lasting faults{rotations}{source}.";
         if (costs.Length == 0)
         {
             return text;

@@ -132,7 +132,8 @@ internal sealed class Explainer(
         if (number is null && !HasTotalLoad && !Load.HasUnequalTasks && LastingFaults.List(scenario).Any())
         {
             var (run, reports) = Execute(scenario.Settings.Episodes, cancellation);
-            _recovery = LastingFaults.FindRecovery(scenario, run, reports);
+            var isSettled = LastingFaults.IsSettled(scenario, reports);
+            _recovery = isSettled ? LastingFaults.FindRecovery(scenario, run, reports) : null;
         }
 
         var steady = number is null ? ListSteadyEpisodes(task, cancellation).MaxBy(report => report.Delay.Total) : null;

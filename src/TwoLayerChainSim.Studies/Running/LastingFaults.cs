@@ -20,16 +20,36 @@ internal static class LastingFaults
     public static IEnumerable<FaultSpec> List(ResolvedScenario scenario) =>
         scenario.Settings.World.Faults.ListLasting(scenario.Settings.World.MecNodes);
 
+    /// <summary>Lists those that are due within the episodes, or at any time.</summary>
+    public static IEnumerable<FaultSpec> ListDue(ResolvedScenario scenario) =>
+        List(scenario).Where(fault => fault.FirstEpisode <= scenario.Settings.Episodes);
+
+    /// <summary>Returns the faults of the long operation alone, which all begin with an episode.</summary>
+    public static FaultPlan Settle(ResolvedScenario scenario)
+    {
+        return new(ImmutableArray.CreateRange(scenario.Settings.World.Faults.Faults, SettleOne));
+
+        // A fault keeps its place in the list, which names its random streams.
+        FaultSpec SettleOne(FaultSpec fault) =>
+            fault.Ends || fault.FirstEpisode > scenario.Settings.Episodes ? fault with { LastEpisode = 0 }
+            : fault.Window == FaultWindow.Always ? fault
+            : fault with { Window = FaultWindow.Always, FirstEpisode = Math.Max(2, fault.FirstEpisode) };
+    }
+
+    /// <summary>Returns whether a run has had every lasting fault, and none that ends.</summary>
+    public static bool IsSettled(ResolvedScenario scenario, IReadOnlyList<EpisodeReport> reports) =>
+        ListDue(scenario).All(fault => FindOnset(fault, reports) is not null)
+        && !scenario.Settings.World.Faults.Faults.Any(fault => fault is { Ends: true, IsNothing: false });
+
     /// <summary>Finds the last episode that the onset can delay, and the rotation that follows it.</summary>
+    /// <param name="run">A run for which <see cref="IsSettled"/> holds, or one with the settled faults.</param>
     /// <returns>Null if no such fault has begun, or if the run has no time of its own after it.</returns>
     public static (int Onset, int Rotation)? FindRecovery(
         ResolvedScenario scenario, SchemeRun run, IReadOnlyList<EpisodeReport> reports)
     {
-        var onset = List(scenario).Max(FindOnset);
-
-        // A total load has its own steady state. A chain that stopped has no time.
-        if (onset is null || run.World.MecChains.Count == 0 || scenario.Settings.World.Transactions.Total > 0
-            || reports[^1].Counts.Aggregated == 0)
+        var world = run.World.Options;
+        var onset = world.Faults.ListLasting(world.MecNodes).Max(fault => FindOnset(fault, reports));
+        if (onset is null || !CanRecover(run, reports))
         {
             return null;
         }
@@ -37,12 +57,11 @@ internal static class LastingFaults
         var rotation = CountRotation(
             scenario, site => run.World.Faults.IsDown(site, reports[^1].Episode, run.World.Simulator.Now));
         return rotation <= MaxRotation ? (onset.Value, rotation) : null;
-
-        // A fault that begins after an episode's vote delays the next one.
-        int? FindOnset(FaultSpec fault) => reports
-            .FirstOrDefault(report => report.Episode >= fault.FirstEpisode && report.EndedAt > fault.Window.Start)
-            ?.Episode + (fault.Window.Start > SimTime.Zero ? 1 : 0);
     }
+
+    /// <summary>A total load has its own steady state. A chain that stopped has no time.</summary>
+    public static bool CanRecover(SchemeRun run, IReadOnlyList<EpisodeReport> reports) =>
+        run.World is { MecChains.Count: > 0, Options.Transactions.Total: 0 } && reports[^1].Counts.Aggregated > 0;
 
     /// <summary>Counts the episodes in which each leader has its share of the turns; 1 if the leader stays.</summary>
     /// <param name="isDown">Tells the sites that the outages have hit in a run; null before a run.</param>
@@ -90,4 +109,9 @@ internal static class LastingFaults
             return isCounted ? members - Math.Min(faulty, committee.Faults(members)) : UnevenRotations * members;
         }
     }
+
+    /// <remarks>A fault that begins after an episode's vote delays the next one.</remarks>
+    private static int? FindOnset(FaultSpec fault, IEnumerable<EpisodeReport> reports) => reports
+        .FirstOrDefault(report => report.Episode >= fault.FirstEpisode && report.EndedAt > fault.Window.Start)
+        ?.Episode + (fault.Window.Start > SimTime.Zero ? 1 : 0);
 }

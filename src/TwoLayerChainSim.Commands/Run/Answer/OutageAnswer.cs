@@ -103,7 +103,7 @@ internal sealed class OutageAnswer(ObservedPoint point)
         CatchUpReport[] catchUps = [.. runs.Select(run => run.CatchUp).OfType<CatchUpReport>()];
         if (catchUps.Length == 0)
         {
-            return runs.Any(run => run.IsSiteBehind) && outages.Any(fault => fault.Ends)
+            return runs.Any(run => run.IsSiteBehind) && outages.All(fault => fault.Ends)
                 ? "The run ends before a site catches up; add episodes to time that."
                 : string.Empty;
         }

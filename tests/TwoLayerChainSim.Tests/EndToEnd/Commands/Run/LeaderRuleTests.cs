@@ -184,6 +184,29 @@ public class LeaderRuleTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         "less without the block period",
         Ask($"why --sites 7 --devices 28 --set consensus.block-period=2s {Timed}").Text);
 
+    [Theory]
+    [InlineData("{kind:~mec-down,nodes:~[1,2,3],start:~0.1~s,stop:~60~s},{kind:~mec-down,nodes:~[6]}", 59, 70)]
+    [InlineData("{kind:~mec-down,nodes:~[0],from-episode:~4},{kind:~link-down,between:~[4,5]}", 0.5, 2)]
+    public void Only_episodes_with_the_lasting_faults_alone_count_with_their_mean(
+        string faults, double least, double most)
+    {
+        var run = Ask($"run --sites 7 --devices 14 --consensus hotstuff --episodes 4 {Small} {Chain} "
+            + $"--target-accuracy 99% --set faults=[{faults}]");
+
+        Assert.InRange(run.Measure("time_to_accuracy"), least, most);
+    }
+
+    [Theory]
+    [InlineData("start:~1~h}")]
+    [InlineData("from-episode:~2},{kind:~mec-down,nodes:~[1,2],start:~0.5~s,stop:~60~s}")]
+    public void The_mean_is_that_of_the_lasting_faults_whenever_they_begin(string timing)
+    {
+        double Measure(string rest) => Ask($"run --sites 7 --devices 14 --consensus hotstuff {Timed} "
+            + $"--set faults=[{{kind:~mec-down,nodes:~[0],{rest}]").Measure("delay");
+
+        Assert.Equal(Measure("from-episode:~2}"), Measure(timing), tolerance: 0.01);
+    }
+
     [Fact]
     public void The_latency_of_transactions_leaves_out_the_election()
     {
