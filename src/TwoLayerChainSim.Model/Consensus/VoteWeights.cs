@@ -7,14 +7,15 @@ internal sealed class VoteWeights
     private const double Tolerance = 1e-12;
 
     private readonly double[] _shares;
+    private readonly int[] _largestFirst;
 
     private VoteWeights(double[] stakes)
     {
         var total = stakes.Sum();
         _shares = Array.ConvertAll(stakes, stake => stake / total);
-        int[] largestFirst = [.. Enumerable.Range(0, stakes.Length).OrderByDescending(GetShare)];
-        Quorum = Enumerable.Range(1, stakes.Length).First(count => IsQuorum(largestFirst.Take(count)));
-        Faults = Enumerable.Range(1, stakes.Length).First(count => !AreTolerated(largestFirst.Take(count))) - 1;
+        _largestFirst = [.. Enumerable.Range(0, stakes.Length).OrderByDescending(GetShare)];
+        Quorum = CountToForge(down: []);
+        Faults = CountToHalt(down: []) - 1;
     }
 
     /// <summary>The fewest members that can form a quorum.</summary>
@@ -34,4 +35,20 @@ internal sealed class VoteWeights
 
     /// <summary>Returns whether all of these replicas may be faulty, because the others form a quorum.</summary>
     public bool AreTolerated(IEnumerable<int> replicas) => replicas.Sum(GetShare) < (1.0 / 3) - Tolerance;
+
+    /// <summary>Counts the fewest running members that leave no quorum together with those that are down.</summary>
+    public int CountToHalt(int[] down) => CountLargest(down, chosen => !AreTolerated(chosen.Concat(down)));
+
+    /// <summary>Counts the fewest running members that hold a third of the stake.</summary>
+    public int CountToFork(int[] down) => CountLargest(down, chosen => !AreTolerated(chosen));
+
+    /// <summary>Counts the fewest running members that form a quorum.</summary>
+    public int CountToForge(int[] down) => CountLargest(down, IsQuorum);
+
+    /// <summary>If all running members are too few, those that are down follow, as if they had returned.</summary>
+    private int CountLargest(int[] down, Func<IEnumerable<int>, bool> suffice)
+    {
+        int[] order = [.. _largestFirst.OrderBy(down.Contains)];
+        return Enumerable.Range(0, order.Length + 1).First(count => suffice(order.Take(count)));
+    }
 }

@@ -21,19 +21,16 @@ internal sealed class ChainSafety
         (ImmutableArray<int> Members, string Protocol)[] committees =
             [.. chains.Select(chain => (ShardLayout.SelectValidators(chain.Sites, validators), chain.Protocol))];
         Validators = committees.Max(one => one.Members.Length);
-        var spare = committees.Min(committee =>
-            options.CountTolerated(committee.Protocol, committee.Members.Length)
-            - committee.Members.Intersect(failed.Named).Count());
+        var spare = committees.Min(
+            one => options.CountTolerated(one.Protocol, one.Members.Length, ListDown(one.Members)));
         IsStoppedByFaults = spare < 0;
         Outages = Math.Max(0, spare - failed.Drawn);
         Quorum = ConsensusCatalog.FindCommittee(chains[0].Protocol).Quorum(committees[0].Members.Length);
         Thresholds = FaultThresholds.FindWeakest(
         [
             .. from committee in committees
-               let count = committee.Members.Length
-               let voters = committee.Members.Take(ConsensusCatalog.FindCommittee(committee.Protocol).Voters(count))
-               let down = voters.Intersect(failed.Named).Count()
-               select FaultThresholds.Compute(options, committee.Protocol, count, down),
+               let down = ListDown(committee.Members)
+               select FaultThresholds.Compute(options, committee.Protocol, committee.Members.Length, down),
         ]);
         Compromised = Math.Min(nodes, CompromisedSites.Count(settings));
 
@@ -43,9 +40,11 @@ internal sealed class ChainSafety
         var drawn = sharesTolerance ? Math.Min(nodes - Compromised, settings.Plan.Outages + failed.Drawn) : 0;
         Down = named.Length + drawn;
         Capture = new CaptureRisk(nodes, committees, options);
-        var remaining = Capture.RemoveFailed(named);
+        var remaining = new CaptureRisk(nodes, committees, options, named);
         SitesToBreakOne = Math.Max(0, remaining.NodesToBreakOne);
         Risk = remaining.Compute(Math.Min(nodes - named.Length, Compromised + drawn));
+
+        int[] ListDown(ImmutableArray<int> members) => ShardLayout.FindReplicas(members, failed.Named);
     }
 
     /// <summary>The number of sites of each chain.</summary>

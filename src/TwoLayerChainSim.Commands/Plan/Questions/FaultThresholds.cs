@@ -8,18 +8,18 @@ namespace TwoLayerChainSim.Commands.Plan.Questions;
 /// <param name="Forge">They are a quorum, and so need no honest vote for an invalid block.</param>
 internal readonly record struct FaultThresholds(int Halt, int Fork, int Forge)
 {
-    /// <param name="down">The voters that are down for good. They help to halt a chain, but cast no vote.</param>
-    public static FaultThresholds Compute(ChainOptions options, string protocol, int members, int down)
+    /// <param name="down">The replicas that are down for good. They help to halt a chain, but cast no vote.</param>
+    public static FaultThresholds Compute(ChainOptions options, string protocol, int members, int[] down)
     {
         // An attacker takes the largest stakes, of which a third halts a chain or forks it.
         if (options.WeighVotes(protocol, members) is { } weights)
         {
-            return new(Math.Max(0, weights.Faults + 1 - down), Fork: weights.Faults + 1, Forge: weights.Quorum);
+            return new(weights.CountToHalt(down), weights.CountToFork(down), weights.CountToForge(down));
         }
 
         var committee = ConsensusCatalog.FindCommittee(protocol);
         var (voters, quorum) = (committee.Voters(members), committee.Quorum(members));
-        var halt = Math.Max(0, voters - quorum + 1 - down);
+        var halt = Math.Max(0, voters - quorum + 1 - down.Count(replica => replica < voters));
 
         // A protocol for crashes believes whatever its leader says.
         return ConsensusCatalog.Find(protocol).FaultModel == FaultModel.Byzantine

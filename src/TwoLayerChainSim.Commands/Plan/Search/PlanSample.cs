@@ -177,7 +177,7 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
             Loads = RecordsLoads(key.Replication) ? run.NetworkLoad.Measure() : null,
             Activity = RunActivity.Count(run, reports) with
             {
-                WorkingDevices = reports.GroupBy(report => report.Task)
+                WorkingDevices = (isLengthened ? timed : reports).GroupBy(report => report.Task)
                     .Sum(task => task.Average(report => CountPhysical(report.Counts))),
             },
             Captured = reports.Sum(report => report.Counts.Captured),

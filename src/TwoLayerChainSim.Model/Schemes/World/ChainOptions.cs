@@ -198,9 +198,11 @@ public sealed record ChainOptions
     internal VoteWeights? WeighVotes(string protocol, int members) =>
         VoteWeights.Find(ConsensusCatalog.FindCommittee(protocol), Enumerable.Range(0, members).Select(GetStake));
 
-    /// <summary>Counts the faulty members that a committee tolerates, whichever they are.</summary>
-    internal int CountTolerated(string protocol, int members) =>
-        WeighVotes(protocol, members)?.Faults ?? ConsensusCatalog.FindCommittee(protocol).Faults(members);
+    /// <summary>Counts the further faulty members that a committee tolerates, whichever they are.</summary>
+    /// <param name="down">The replicas that have failed already. If they are too many, the count is negative.</param>
+    internal int CountTolerated(string protocol, int members, params int[] down) =>
+        (WeighVotes(protocol, members)?.CountToHalt(down) - 1)
+            ?? (ConsensusCatalog.FindCommittee(protocol).Faults(members) - down.Length);
 
     /// <summary>
     /// Creates a committee's options for one execution of its protocol, with timeouts that fit its load.

@@ -17,35 +17,27 @@ internal sealed class CaptureRisk
     /// <param name="nodes">The number of all MEC nodes.</param>
     /// <param name="chains">At least one chain, with its MEC nodes in replica order.</param>
     /// <param name="options">With unequal stakes, every attacker counts as if it had the largest.</param>
+    /// <param name="failed">The nodes that are down. They use up tolerance, and no attacker is among them.</param>
     public CaptureRisk(
-        int nodes, IEnumerable<(ImmutableArray<int> Members, string Protocol)> chains, ChainOptions? options = null)
+        int nodes, IEnumerable<(ImmutableArray<int> Members, string Protocol)> chains, ChainOptions? options = null,
+        params int[] failed)
     {
         // Where only some members vote, they are the first: MEC nodes have equal reputations and falling stakes.
         var committees =
             from chain in chains
             let protocol = ConsensusCatalog.Find(chain.Protocol)
-            let voters = chain.Members.Take(protocol.Committee!.Voters(chain.Members.Length)).Order().ToArray()
-            let weights = options?.WeighVotes(chain.Protocol, chain.Members.Length)
-            select (Voters: voters,
-                Tolerated: weights?.Faults ?? protocol.CountToleratedByzantine(chain.Members.Length));
-        _nodes = nodes;
+            let voters = chain.Members.Take(protocol.Committee!.Voters(chain.Members.Length)).ToArray()
+            let down = ShardLayout.FindReplicas(voters, failed)
+            let running = voters.Except(failed).Select(node => node - failed.Count(other => other < node))
+            let byStake = options?.WeighVotes(chain.Protocol, chain.Members.Length)?.CountToHalt(down) - 1
+            select (Voters: running.Order().ToArray(),
+                Tolerated: byStake ?? (protocol.CountToleratedByzantine(chain.Members.Length) - down.Length));
+        _nodes = nodes - failed.Length;
         _chains = [.. committees.DistinctBy(chain => (string.Join(',', chain.Voters), chain.Tolerated))];
     }
 
-    private CaptureRisk(int nodes, (int[] Voters, int Tolerated)[] chains) => (_nodes, _chains) = (nodes, chains);
-
     /// <summary>The fewest MEC nodes that break a chain if the attacker chooses them.</summary>
     public int NodesToBreakOne => _chains.Min(chain => chain.Tolerated) + 1;
-
-    /// <summary>Returns the risk among the other nodes, after some have failed and used up their tolerance.</summary>
-    public CaptureRisk RemoveFailed(int[] failed)
-    {
-        var chains =
-            from chain in _chains
-            let running = chain.Voters.Except(failed).Select(node => node - failed.Count(other => other < node))
-            select (running.ToArray(), chain.Tolerated - chain.Voters.Intersect(failed).Count());
-        return new CaptureRisk(_nodes - failed.Length, chains.ToArray());
-    }
 
     /// <summary>Computes the risk for Byzantine nodes that are drawn uniformly among all MEC nodes.</summary>
     public Risk Compute(int byzantine, long maxSteps = MaxSteps)

@@ -50,6 +50,10 @@ internal static class ShardLayout
         return [.. sites.Concat(following).Take(Math.Max(least, sites.Length))];
     }
 
+    /// <summary>Returns the positions that some sites have among the members of a committee.</summary>
+    public static int[] FindReplicas(IReadOnlyList<int> members, int[] sites) =>
+        [.. Enumerable.Range(0, members.Count).Where(replica => sites.Contains(members[replica]))];
+
     /// <summary>Returns V of a shard's N sites, those of rank floor(i N / V), in the given order.</summary>
     /// <remarks>Ranks follow the sites' numbers, so all chains of the same sites have the same validators.</remarks>
     /// <param name="validators">V; null for all.</param>
