@@ -36,6 +36,11 @@ internal static class FaultTimeline
         return string.Join("; ", periods) is { Length: > 0 } list ? $"Faults: {list}." : string.Empty;
     }
 
+    /// <summary>Returns whether a fault began after the runs of a point, but counts for their mean or stop.</summary>
+    public static bool ActsOnlyLater(ObservedPoint point, FaultSpec fault) =>
+        BeginsAfterRuns(point, fault) && LastingFaults.ListDue(point.Run.Scenario).Contains(fault)
+        && point.Counts.Any(run => run.Recovery is not null || run.StopsLater);
+
     /// <summary>Says why a fault hit nothing in the runs of a point.</summary>
     public static string ExplainMiss(ObservedPoint point, FaultSpec fault)
     {
@@ -49,7 +54,7 @@ internal static class FaultTimeline
             return $"it begins in episode {fault.FirstEpisode}, after the last one; add episodes";
         }
 
-        if (point.Counts.All(run => run.EndSeconds <= ToSeconds(fault.Window.Start)))
+        if (BeginsAfterRuns(point, fault))
         {
             return "it begins after the last episode has ended; add episodes, or start it earlier";
         }
@@ -139,6 +144,9 @@ internal static class FaultTimeline
             ? $"No episode stalls under {acting}{DescribeSlowdown(phases, lasting)}.{remark}"
             : $"{subject} stalls in {episodes} {Phrases.JoinFirst(stalled.Select(FormatNumbers))}{runs}{recovery}.");
     }
+
+    private static bool BeginsAfterRuns(ObservedPoint point, FaultSpec fault) =>
+        point.Counts.All(run => run.EndSeconds <= ToSeconds(fault.Window.Start));
 
     /// <summary>Averages each episode over the runs that have it, including those that a load has added.</summary>
     private static IEnumerable<EpisodeOutcome> ListOutcomes(ObservedPoint point, RunMeans means)

@@ -12,6 +12,8 @@ namespace TwoLayerChainSim.Answers.Findings;
 /// <remarks>A mechanism is unused at a point if its count is 0 in all runs of that point.</remarks>
 internal static class UnusedMechanisms
 {
+    private const string LateFaultRemedy = "to see what it does to the accuracy, add episodes or start it earlier";
+
     private static readonly string DefaultRule = new AggregationOptions().Rule;
 
     private static readonly (string Key, string Name)[] DroppedByBaselines =
@@ -73,7 +75,9 @@ internal static class UnusedMechanisms
     private static IEnumerable<Inactive> FindMissedFaults(ObservedPoint point) =>
         from fault in point.Faults
         where point.IsMissedBy(fault)
-        select new Inactive($"fault {fault.Name}", FaultTimeline.ExplainMiss(point, fault));
+        select FaultTimeline.ActsOnlyLater(point, fault)
+            ? new Inactive($"fault {fault.Name}", LateFaultRemedy) { IsLate = true }
+            : new Inactive($"fault {fault.Name}", FaultTimeline.ExplainMiss(point, fault));
 
     private static IEnumerable<Inactive> FindIgnoredAttacks(ObservedPoint point)
     {
@@ -224,7 +228,13 @@ internal static class UnusedMechanisms
     /// <summary>A setting that never acted, and the cause, each as part of a sentence.</summary>
     private sealed record Inactive(string Setting, string Cause)
     {
-        public Caveat Describe(string place) =>
-            new(CaveatKind.InactiveSetting, $"The {Setting} never acted in {place}: {Cause}.");
+        /// <summary>True for a fault that acts in the long operation, but in none of the user's episodes.</summary>
+        public bool IsLate { get; init; }
+
+        public Caveat Describe(string place) => new(
+            CaveatKind.InactiveSetting,
+            IsLate
+                ? $"The {Setting} begins after the last episode of {place}, so only the long operation has it; {Cause}."
+                : $"The {Setting} never acted in {place}: {Cause}.");
     }
 }

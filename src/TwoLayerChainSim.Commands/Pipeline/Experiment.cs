@@ -132,7 +132,8 @@ internal abstract class Experiment(ResolvedScenario scenario)
         var estimateSeconds = CreateTimeEstimator(runs);
         double? SumWork(IEnumerable<PlannedRun> some) => some.Any(run => run.Size.IsTimeUnknown)
             ? null
-            : some.Sum(run => countCopies(run) * getWorkFactor(run) * estimateSeconds(run));
+            : some.Sum(run =>
+                countCopies(run) * getWorkFactor(run) * (estimateSeconds(run) + RecoveredTimes.EstimateWork(run)));
         var time = SumWork(runs) is { } seconds
             ? $"about {WorkEstimate.FormatTime(seconds, runs.Sum(countCopies))}"
             : WorkEstimate.UnknownTime;

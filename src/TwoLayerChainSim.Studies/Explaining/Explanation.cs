@@ -60,7 +60,7 @@ internal sealed class Explainer(
     public IReadOnlyList<ScenarioDiagnostic> FileWarnings { get; private init; } = [];
 
     /// <summary>The episodes behind the mean delay under lasting faults; null if there are none.</summary>
-    private (int Onset, int Rotation)? _recovery;
+    private RecoveryWindow? _recovery;
 
     private LoadOptions Load => scenario.Settings.World.Load;
 
@@ -110,10 +110,10 @@ internal sealed class Explainer(
         }
 
         var episodes = _recovery?.Onset + _recovery?.Rotation ?? scenario.Settings.Episodes;
-        var (run, reports) = Execute(episodes, cancellation, change, world);
+        var (run, reports, _) = Execute(ChangeRun(episodes, world), cancellation, change);
         var steady = HasTotalLoad
             ? run.Load?.SteadyEpisodes ?? []
-            : reports.Where(report => report.Episode > _recovery!.Value.Onset);
+            : reports.Where(report => report.Episode > _recovery!.Onset);
         return [.. steady.Where(report => task is null || report.Task == task)];
     }
 
@@ -131,9 +131,7 @@ internal sealed class Explainer(
         task ??= Load.HasUnequalTasks ? Load.GroupTasksBySize()[0].First() : null;
         if (number is null && !HasTotalLoad && !Load.HasUnequalTasks && LastingFaults.List(scenario).Any())
         {
-            var (run, reports) = Execute(scenario.Settings.Episodes, cancellation);
-            var isSettled = LastingFaults.IsSettled(scenario, reports);
-            _recovery = isSettled ? LastingFaults.FindRecovery(scenario, run, reports) : null;
+            _recovery = FindRecovery(cancellation);
         }
 
         var steady = number is null ? ListSteadyEpisodes(task, cancellation).MaxBy(report => report.Delay.Total) : null;
@@ -143,7 +141,7 @@ internal sealed class Explainer(
         var start = explained.EndedAt - explained.Delay.Total;
 
         var suspects = path is null ? [] : Suspects.Find(path, recordedRun.World.Simulator.Causes!.MeanSeconds);
-        var faults = new EpisodeFaults(scenario.Settings.World, explained, HasTotalLoad && steady is null)
+        var faults = new EpisodeFaults(Settle(scenario.Settings.World), explained, HasTotalLoad && steady is null)
         {
             AreRemovedWhole = HasTotalLoad || steady is not null,
         };
@@ -252,16 +250,31 @@ internal sealed class Explainer(
         return recording;
     }
 
-    private (SchemeRun Run, List<EpisodeReport> Reports) Execute(
-        int episodes, CancellationToken cancellation, ResourceChange? change = null,
-        Func<WorldOptions, WorldOptions>? world = null)
+    /// <summary>Returns null if the design does not notice the lasting faults, or if they stop it in time.</summary>
+    private RecoveryWindow? FindRecovery(CancellationToken cancellation)
     {
-        var reports = new List<EpisodeReport>();
-        var run = new RunFactory(scenario, _data.Value, () => CreateCalendar(change), _training)
-            .Create(replication, change: new(episodes, world ?? (options => options)));
-        run.EpisodeCompleted += reports.Add;
-        run.Execute(cancellation);
-        return (run, reports);
+        var (run, reports, _) = Execute(new(scenario.Settings.Episodes, world => world), cancellation);
+        if (!RecoveryWindow.IsNeeded(scenario, run))
+        {
+            return null;
+        }
+
+        var own = RecoveryWindow.FindOwn(scenario, run, reports);
+        return own is null ? RecoveryWindow.Simulate(scenario, change => Execute(change, cancellation))
+            : reports[^1].Counts.Aggregated > 0 ? own
+            : null;
+    }
+
+    /// <summary>Gives a world the faults behind the mean delay.</summary>
+    private WorldOptions Settle(WorldOptions world) => _recovery?.Apply(world) ?? world;
+
+    private RunChange ChangeRun(int episodes, Func<WorldOptions, WorldOptions>? change) =>
+        new(episodes, world => change?.Invoke(Settle(world)) ?? Settle(world));
+
+    private EndedRun Execute(RunChange run, CancellationToken cancellation, ResourceChange? change = null)
+    {
+        var factory = new RunFactory(scenario, _data.Value, () => CreateCalendar(change), _training);
+        return EndedRun.Execute(factory.Create(replication, change: run), cancellation);
     }
 
     /// <summary>Runs the scenario with a change and returns its report of the explained episode.</summary>
@@ -295,7 +308,7 @@ internal sealed class Explainer(
         // A slow task need not reach the episode of a fast one. A load may have taken all tasks beyond their last.
         var episodes = Load.HasUnequalTasks && !isAlone && !HasTotalLoad ? null : number;
         var run = new RunFactory(scenario, _data.Value, () => calendar, _training).Create(
-            replication, change: new(episodes ?? scenario.Settings.Episodes, world ?? (options => options)));
+            replication, change: ChangeRun(episodes ?? scenario.Settings.Episodes, world));
 
         // A load need not run on after the explained episode.
         run.World.TransactionMeter?.ExtendsRun = false;

@@ -147,6 +147,10 @@ internal sealed record RunActivity(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Recovery? Recovery { get; init; }
 
+    /// <summary>True if the lasting faults stop the design, but only after the episodes of this run.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool StopsLater { get; init; }
+
     /// <summary>The simulated time at which a run with <see cref="Faults"/> ended.</summary>
     public double? EndSeconds { get; init; }
 

@@ -8,11 +8,11 @@ namespace TwoLayerChainSim.Studies.Running;
 /// <summary>The faults that keep certain sites from leading for good, and the period of their delays.</summary>
 internal static class LastingFaults
 {
-    /// <summary>The longest rotation of the leaders that a run is lengthened to cover.</summary>
-    public const int MaxRotation = 256;
-
     /// <summary>The timed episodes per episode of warm-up, which is the first fifth of a run on shared sites.</summary>
     public const int TimedPerWarmUp = 4;
+
+    /// <summary>The most episodes that are timed to cover more than one rotation of the leaders.</summary>
+    private const int MaxRepeatedTurns = 256;
 
     /// <summary>The rotations that are timed if leaders are drawn, or if the length of one is unknown.</summary>
     private const int UnevenRotations = 4;
@@ -35,33 +35,6 @@ internal static class LastingFaults
             : fault.Window == FaultWindow.Always ? fault
             : fault with { Window = FaultWindow.Always, FirstEpisode = Math.Max(2, fault.FirstEpisode) };
     }
-
-    /// <summary>Returns whether a run has had every lasting fault, and none that ends.</summary>
-    public static bool IsSettled(ResolvedScenario scenario, IReadOnlyList<EpisodeReport> reports) =>
-        ListDue(scenario).All(fault => FindOnset(fault, reports) is not null)
-        && !scenario.Settings.World.Faults.Faults.Any(fault => fault is { Ends: true, IsNothing: false });
-
-    /// <summary>Finds the last episode that the onset can delay, and the rotation that follows it.</summary>
-    /// <param name="run">A run for which <see cref="IsSettled"/> holds, or one with the settled faults.</param>
-    /// <returns>Null if no such fault has begun, or if the run has no time of its own after it.</returns>
-    public static (int Onset, int Rotation)? FindRecovery(
-        ResolvedScenario scenario, SchemeRun run, IReadOnlyList<EpisodeReport> reports)
-    {
-        var world = run.World.Options;
-        var onset = world.Faults.ListLasting(world.MecNodes).Max(fault => FindOnset(fault, reports));
-        if (onset is null || !CanRecover(run, reports))
-        {
-            return null;
-        }
-
-        var rotation = CountRotation(
-            scenario, site => run.World.Faults.IsDown(site, reports[^1].Episode, run.World.Simulator.Now));
-        return rotation <= MaxRotation ? (onset.Value, rotation) : null;
-    }
-
-    /// <summary>A total load has its own steady state. A chain that stopped has no time.</summary>
-    public static bool CanRecover(SchemeRun run, IReadOnlyList<EpisodeReport> reports) =>
-        run.World is { MecChains.Count: > 0, Options.Transactions.Total: 0 } && reports[^1].Counts.Aggregated > 0;
 
     /// <summary>Counts the episodes in which each leader has its share of the turns; 1 if the leader stays.</summary>
     /// <param name="isDown">Tells the sites that the outages have hit in a run; null before a run.</param>
@@ -92,26 +65,22 @@ internal static class LastingFaults
         var common = periods.Distinct().Aggregate(
             1L, (multiple, period) => Math.Min(int.MaxValue, Euclid.LeastCommonMultiple(multiple, period)));
         return !hasKnownVictims ? longest
-            : common <= MaxRotation ? (int)common
-            : longest * Math.Max(1, MaxRotation / longest);
+            : common <= MaxRepeatedTurns ? (int)common
+            : longest * Math.Max(1, MaxRepeatedTurns / longest);
 
         int CountFaulty() => List(scenario).Sum(fault => fault.CountFaultySites(world.MecNodes));
 
         int CountPeriod(int members, int faulty)
         {
+            var uneven = members * Math.Clamp(MaxRepeatedTurns / members, 1, UnevenRotations);
             if (!world.FollowsProposer(protocol))
             {
-                return committee.DrawsLeaders ? UnevenRotations * members : members;
+                return committee.DrawsLeaders ? uneven : members;
             }
 
             // A failed leader shares its block with the one that succeeds it.
             var isCounted = hasKnownVictims || !List(scenario).Any(fault => fault.CutsBackhaul);
-            return isCounted ? members - Math.Min(faulty, committee.Faults(members)) : UnevenRotations * members;
+            return isCounted ? members - Math.Min(faulty, committee.Faults(members)) : uneven;
         }
     }
-
-    /// <remarks>A fault that begins after an episode's vote delays the next one.</remarks>
-    private static int? FindOnset(FaultSpec fault, IEnumerable<EpisodeReport> reports) => reports
-        .FirstOrDefault(report => report.Episode >= fault.FirstEpisode && report.EndedAt > fault.Window.Start)
-        ?.Episode + (fault.Window.Start > SimTime.Zero ? 1 : 0);
 }

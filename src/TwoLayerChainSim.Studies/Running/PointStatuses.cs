@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Model.Schemes.Chains;
 using TwoLayerChainSim.Model.Schemes.Crowdsensing;
+using TwoLayerChainSim.Model.Schemes.World.Outages;
 using TwoLayerChainSim.Scenarios.Settings;
 using TwoLayerChainSim.Studies.Grids;
 using TwoLayerChainSim.Studies.Measurements;
@@ -52,8 +53,7 @@ internal sealed class PointStatuses
         var isIdle = numbers[Metrics.Aggregated].GroupBy(one => one.Task)
             .Any(task => 2 * task.Count(updates => updates.Value == 0) > task.Count());
         var isLocal = run.Ledgers.ToLookup(LedgerVerdicts.IsLocal);
-        if (isLocal[false].Any(ledger => ledger.Kind == VerdictKind.NoProgress)
-            || run.Activity?.Outages is { HasServerStopped: true }
+        if (HasStopped(run.Ledgers, run.Activity?.Outages) || run.Activity is { StopsLater: true }
             || (isIdle && run.Ledgers.Any(ledger => ledger.Kind is VerdictKind.NoProgress or VerdictKind.Outvoted)))
         {
             return DesignStatus.Stopped;
@@ -83,6 +83,11 @@ internal sealed class PointStatuses
             _ => worked,
         };
     }
+
+    /// <summary>Returns whether a chain of sites or a server was at a standstill when a run ended.</summary>
+    public static bool HasStopped(IEnumerable<ChainVerdict> ledgers, OutageReport? outages) =>
+        outages is { HasServerStopped: true }
+        || ledgers.Any(ledger => ledger.Kind == VerdictKind.NoProgress && !LedgerVerdicts.IsLocal(ledger));
 
     /// <summary>Returns the mean share of excluded honest devices; null for a design without reputations.</summary>
     public static double? MeasureExcludedHonest(ReplicationResult run) => ListExcludedHonest(run).Average();

@@ -15,36 +15,51 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
     private const int BacklogEpisodes = 2;
 
     /// <summary>Null as long as no run has had the faults of the long operation alone.</summary>
-    private (int Onset, int Rotation)? _window;
+    private RecoveryWindow? _window;
     private Measurement[]? _means;
     private Recovery? _recovery;
 
     private ResolvedScenario Scenario => planned.Scenario;
 
+    /// <summary>Estimates the processor seconds of a rotation that the asked episodes cannot hold.</summary>
+    public static double EstimateWork(PlannedRun planned)
+    {
+        var scenario = planned.Scenario;
+        if (planned.Trials is not null || IsStress(planned) || scenario.Settings.World.Transactions.Total > 0
+            || !LastingFaults.ListDue(scenario).Any())
+        {
+            return 0;
+        }
+
+        var rotations = (double)LastingFaults.CountRotation(scenario) / scenario.Settings.Episodes;
+        return rotations > 1 ? rotations * (planned.Size with { TrainedSamples = 0 }).Seconds : 0;
+    }
+
     /// <summary>Takes the times from a run's own episodes, if it has a whole rotation after the onset.</summary>
     /// <returns>Null if the means of all episodes stay.</returns>
     public static RecoveredTimes? Find(PlannedRun planned, SchemeRun run, List<EpisodeReport> reports)
     {
-        // The command stress judges every episode.
-        var isStress = planned.Key.Swept.Any(swept => swept.Key.StartsWith("stress.", StringComparison.Ordinal));
-        if (isStress || !LastingFaults.ListDue(planned.Scenario).Any() || !LastingFaults.CanRecover(run, reports))
+        if (IsStress(planned) || !RecoveryWindow.IsNeeded(planned.Scenario, run))
         {
             return null;
         }
 
         var hasTransactions = run.Load is { Transactions: not null };
-        var times = new RecoveredTimes(planned, [.. reports], hasTransactions);
-        if (!LastingFaults.IsSettled(planned.Scenario, reports))
+        var times = new RecoveredTimes(planned, [.. reports], hasTransactions)
+        {
+            _window = RecoveryWindow.FindOwn(planned.Scenario, run, reports),
+        };
+        if (times._window is not var (_, onset, rotation))
         {
             return times;
         }
 
-        if (LastingFaults.FindRecovery(planned.Scenario, run, reports) is not var (onset, rotation))
+        // A chain that stopped has no time.
+        if (reports[^1].Counts.Aggregated == 0)
         {
             return null;
         }
 
-        times._window = (onset, rotation);
         var spare = planned.Scenario.Settings.Episodes - Math.Max(onset, planned.WarmUpEpisodes);
         if (spare >= rotation && !hasTransactions)
         {
@@ -55,19 +70,20 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
     }
 
     /// <summary>Replaces the means of a result, after a longer run without training if its own is too short.</summary>
-    public ReplicationResult Apply(ReplicationResult result, RunFactory factory, CancellationToken cancellation)
+    /// <param name="addProgress">Gets the share of <see cref="EstimateWork"/> that each added episode has done.</param>
+    public ReplicationResult Apply(
+        ReplicationResult result, RunFactory factory, Action<double> addProgress, CancellationToken cancellation)
     {
         if (_means is null)
         {
-            MeasureLongerRun(factory.WithoutTraining, cancellation);
+            var (run, reports, ledgers) = MeasureLongerRun(factory.WithoutTraining, addProgress, cancellation);
+            if (PointStatuses.HasStopped(ledgers, run.World.Outages.Report))
+            {
+                return result with { Activity = AddStop(result.Activity!, run, reports) };
+            }
         }
 
-        if (_means is null)
-        {
-            return result;
-        }
-
-        var means = _means.Concat(MeasureTimesToTargets()).ToDictionary(mean => (mean.Metric.Name, mean.Task));
+        var means = _means!.Concat(MeasureTimesToTargets()).ToDictionary(mean => (mean.Metric.Name, mean.Task));
         Measurement Replace(Measurement one) =>
             one.Episode is null ? means.GetValueOrDefault((one.Metric.Name, one.Task), one) : one;
         return result.WithMeasurements([.. result.Measurements.Select(Replace)]) with
@@ -76,42 +92,45 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
         };
     }
 
-    /// <summary>Leaves the means unset if the lasting faults stop the chain, or its rotation is too long.</summary>
-    private void MeasureLongerRun(RunFactory factory, CancellationToken cancellation)
+    /// <summary>The command stress judges every episode.</summary>
+    private static bool IsStress(PlannedRun planned) =>
+        planned.Key.Swept.Any(swept => swept.Key.StartsWith("stress.", StringComparison.Ordinal));
+
+    /// <summary>Notes a stop that only the longer run has reached, with what explains it.</summary>
+    private RunActivity AddStop(RunActivity own, SchemeRun run, List<EpisodeReport> reports)
     {
-        var faults = _window is null ? LastingFaults.Settle(Scenario) : null;
-        if (faults is not null)
+        var longer = RunActivity.Count(run, reports);
+        return own with
         {
-            var lastOnset = faults.ListLasting(factory.World.MecNodes).Max(fault => fault.FirstEpisode);
-            var (start, first) = Execute(Math.Max(1, lastOnset));
-            _window = LastingFaults.FindRecovery(Scenario, start, first);
-        }
+            StopsLater = true,
+            SiteVotes = longer.SiteVotes,
+            PartialStop = PartialStop.Find(run, reports, LearningScore.Choose(Scenario)),
+            Outages = longer.Outages is { } outages ? outages with { CatchUp = own.Outages?.CatchUp } : own.Outages,
+            ShortTimeout = longer.ShortTimeout,
+            ReachedLimit = longer.ReachedLimit,
+        };
+    }
 
-        if (_window is not var (onset, timed))
-        {
-            return;
-        }
+    private EndedRun MeasureLongerRun(RunFactory factory, Action<double> addProgress, CancellationToken cancellation)
+    {
+        SchemeRun Create(RunChange change) => factory.Create(planned.Key.Replication, change: change);
+        _window ??= RecoveryWindow.Simulate(Scenario, change => EndedRun.Execute(Create(change), cancellation));
+        var warmUp = Math.Max(_window.Onset, planned.WarmUpEpisodes);
 
-        var warmUp = Math.Max(onset, planned.WarmUpEpisodes);
-        if (hasTransactions)
-        {
-            // Their latency is measured after the warm-up of the sites, which must therefore cover the onset.
-            timed *= Rounding.Up((double)LastingFaults.TimedPerWarmUp * (warmUp + BacklogEpisodes) / timed);
-            warmUp = timed / LastingFaults.TimedPerWarmUp;
-        }
+        // The mean is about as precise as one of the user's own episodes.
+        var least = Scenario.Settings.Episodes - planned.WarmUpEpisodes;
 
-        var (run, reports) = Execute(warmUp + timed);
-        Measure(run, reports, timed, isOwn: false);
+        // The latency of transactions is measured after the warm-up of the sites, which must therefore cover the onset.
+        least = Math.Max(least, hasTransactions ? LastingFaults.TimedPerWarmUp * (warmUp + BacklogEpisodes) : 1);
+        var timed = _window.Rotation * Rounding.Up((double)least / _window.Rotation);
+        warmUp = hasTransactions ? timed / LastingFaults.TimedPerWarmUp : warmUp;
 
-        (SchemeRun Run, List<EpisodeReport> Reports) Execute(int episodes)
-        {
-            var change = new RunChange(episodes, world => world with { Faults = faults ?? world.Faults });
-            var created = factory.Create(planned.Key.Replication, change: change);
-            var completed = new List<EpisodeReport>();
-            created.EpisodeCompleted += completed.Add;
-            created.Execute(cancellation);
-            return (created, completed);
-        }
+        var run = Create(new(warmUp + timed, _window.Apply));
+        var workPerEpisode = EstimateWork(planned) / (run.Episodes * run.Tasks.Count);
+        run.EpisodeCompleted += _ => addProgress(workPerEpisode);
+        var longer = EndedRun.Execute(run, cancellation);
+        Measure(run, longer.Reports, timed, isOwn: false);
+        return longer;
     }
 
     /// <summary>Counts each episode with all lasting faults, and none that ends, with the mean time.</summary>
@@ -148,7 +167,7 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
         // In a rotation, the timeouts of the onset recur.
         var delays = _means.Where(mean => mean.Metric == Metrics.Delay && mean.Task.Length > 0);
         var oneOff = Scenario.RotatesLeaders ? 0 : delays.Max(mean => reports
-            .Where(report => _window!.Value.Onset - report.Episode is 0 or 1 && $"{report.Task}" == mean.Task)
+            .Where(report => _window!.Onset - report.Episode is 0 or 1 && $"{report.Task}" == mean.Task)
             .Max(report => (double?)report.Delay.Total.TotalSeconds) - mean.Value);
         _recovery = new(timed, isOwn, delays.Max(mean => mean.Value) ?? 0, Math.Max(0, oneOff ?? 0));
     }

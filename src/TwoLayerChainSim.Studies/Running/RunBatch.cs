@@ -56,7 +56,7 @@ internal sealed class RunBatch
     public void Execute(Action<ReplicationResult> store, int threads, CancellationToken cancellation)
     {
         var simulations = PlanSimulations();
-        _totalWork = _runs.Sum(run => run.Work);
+        _totalWork = _runs.Sum(run => run.Work + (_measure is null ? RecoveredTimes.EstimateWork(run) : 0));
 
         // With fewer runs than threads, the runs share the spare threads for training.
         _threadsPerRun = Math.Max(1, threads / Math.Max(1, simulations.Length));
@@ -208,8 +208,9 @@ internal sealed class RunBatch
         return [.. served.Select(Complete)];
 
         ReplicationResult Complete(PlannedRun planned) =>
-            recovered[planned.Key]?.Apply(results[planned.Key], _factories[planned.Scenario], cancellation)
-                ?? results[planned.Key];
+            recovered[planned.Key]?.Apply(
+                results[planned.Key], _factories[planned.Scenario], work => AddProgress(work, planned), cancellation)
+            ?? results[planned.Key];
 
         void Conclude(int episodes, ImmutableArray<ChainVerdict> ledgers)
         {

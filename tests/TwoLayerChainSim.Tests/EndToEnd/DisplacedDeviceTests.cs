@@ -18,7 +18,9 @@ public class DisplacedDeviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     /// <summary>The downloads begin after 87.6 s. The new cell may first have to serve its own devices.</summary>
     [Fact]
     public void Each_device_repeats_its_download_at_its_own_best_site() => Assert.InRange(
-        Fail("blockfl-pow", "87.7s").Measure("delay") / Fail("blockfl-pow", "0s").Measure("delay"), 0.95, 1.15);
+        Fail("blockfl-pow", "87.7s").Measure("delay", ("episode", "1"))
+            / Fail("blockfl-pow", "0s").Measure("delay", ("episode", "1")),
+        0.95, 1.15);
 
     [Fact]
     public void Voters_leave_a_site_that_fails_after_their_download() =>

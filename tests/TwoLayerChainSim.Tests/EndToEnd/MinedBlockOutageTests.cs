@@ -6,14 +6,19 @@ namespace TwoLayerChainSim.Tests.EndToEnd;
 [Trait("Category", "EndToEnd")]
 public class MinedBlockOutageTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 {
-    [Fact]
-    public void A_copy_for_a_dead_miner_saves_no_block() => Assert.Equal(
-        Run($"{Down("0", "15s")},{Down("1", "12s")}").Measure("delay"),
-        Run($"{Down("0", "17s")},{Down("1", "12s")}").Measure("delay"));
+    /// <summary>The miners fail in this episode, whereas the mean is that of a long operation.</summary>
+    private static readonly (string, string) Episode = ("episode", "1");
 
     [Fact]
-    public void Dead_miners_have_no_turn_on_the_port() =>
-        Assert.Equal(Run(Down("2,3", "7s")).Measure("delay_gmuc"), Run(Down("1,2", "7s")).Measure("delay_gmuc"), 0.1);
+    public void A_copy_for_a_dead_miner_saves_no_block() => Assert.Equal(
+        Run($"{Down("0", "15s")},{Down("1", "12s")}").Measure("delay", Episode),
+        Run($"{Down("0", "17s")},{Down("1", "12s")}").Measure("delay", Episode));
+
+    [Fact]
+    public void Dead_miners_have_no_turn_on_the_port() => Assert.Equal(
+        Run(Down("2,3", "7s")).Measure("delay_gmuc", Episode),
+        Run(Down("1,2", "7s")).Measure("delay_gmuc", Episode),
+        0.1);
 
     [Fact]
     public void Later_blocks_do_not_confirm_a_lost_one() => Assert.Equal(

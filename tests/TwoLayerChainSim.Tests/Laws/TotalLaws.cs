@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using static TwoLayerChainSim.Tests.Laws.Instance;
 
 namespace TwoLayerChainSim.Tests.Laws;
@@ -66,7 +67,8 @@ internal static class TotalLaws
     /// <summary>Under lasting faults, a mean energy is not that of the reported episodes.</summary>
     private static bool IsAfterRecovery(RunFiles run, string metric) =>
         metric.StartsWith("energy", StringComparison.Ordinal)
-        && (run.Sites.Faults.Any(fault => fault.Lasts) || run.Keys["faults"].Contains("link-down"));
+        && (run.Sites.Faults.Any(fault => fault.Lasts)
+            || Regex.IsMatch(run.Keys["faults"], @"\{(?=[^}]*link-down)(?![^}]*(stop|to-episode):)"));
 
     private static bool HasConcurrentTasks(RunFiles run) =>
         run.Metrics.Any(row => row.Round is (Task: > 0, Episode: 1));

@@ -44,7 +44,7 @@ internal static class LongOperation
 
         var rotation = LastingFaults.CountRotation(run.Scenario);
         var isTested = settings.Plan.Confirm && settings.Plan.Deadline > SimDuration.Zero;
-        if (rotation <= (isTested ? MaxTestedRotation : LastingFaults.MaxRotation))
+        if (!isTested || rotation <= MaxTestedRotation)
         {
             timed = rotation * Rounding.Up((double)timed / rotation);
         }

@@ -17,7 +17,7 @@ public class GivenInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Theory]
     [InlineData("run", "mec-down, nodes: [3], start: 1 h, stop: 25 h", "it begins after the last episode has ended")]
-    [InlineData("why", "mec-down, nodes: [3], start: 1 h", "it begins after the last episode has ended")]
+    [InlineData("why", "mec-down, nodes: [3], start: 1 h, stop: 2 h", "it begins after the last episode has ended")]
     [InlineData("run", "mec-down, count: 1, from-episode: 5", "it begins in episode 5, after the last one")]
     [InlineData("run", "mec-down, count: 1, start: 1 s, stop: 2 s", "in its period, its sites hold no update")]
     [InlineData("run", "slow-device, count: 1, factor: 9, start: 1 s, stop: 2 s", "it lasts whole episodes, and none")]
