@@ -1,5 +1,9 @@
 namespace TwoLayerChainSim.Model.Consensus;
 
+/// <summary>The shares of a chain's running members in its stake.</summary>
+/// <param name="Spare">The share from which faulty members break the chain.</param>
+internal sealed record SpareStake(double[] Shares, double Spare);
+
 /// <summary>The weights of votes with unequal stakes. A decision needs over two thirds of the stake.</summary>
 internal sealed class VoteWeights
 {
@@ -35,6 +39,10 @@ internal sealed class VoteWeights
 
     /// <summary>Returns whether all of these replicas may be faulty, because the others form a quorum.</summary>
     public bool AreTolerated(IEnumerable<int> replicas) => replicas.Sum(GetShare) < (1.0 / 3) - Tolerance;
+
+    /// <summary>Returns the stakes that attackers can take while some members are down.</summary>
+    public SpareStake FindSpare(int[] down) =>
+        new([.. _largestFirst.Except(down).Select(GetShare)], Spare: (1.0 / 3) - Tolerance - down.Sum(GetShare));
 
     /// <summary>Counts the fewest running members that leave no quorum together with those that are down.</summary>
     public int CountToHalt(int[] down) => CountLargest(down, chosen => !AreTolerated(chosen.Concat(down)));

@@ -11,12 +11,16 @@ internal sealed class CaptureRisk
     /// <summary>The most steps for the exact risk of overlapping chains, which take well under a second.</summary>
     private const long MaxSteps = 10_000_000;
 
+    private const double RoundingError = 1e-12;
+
     private readonly int _nodes;
-    private readonly (int[] Voters, int Tolerated)[] _chains;
+
+    /// <remarks>With unequal stakes, a chain tolerates that many voters even if they have the largest.</remarks>
+    private readonly (int[] Voters, int Tolerated, SpareStake? Stake)[] _chains;
 
     /// <param name="nodes">The number of all MEC nodes.</param>
     /// <param name="chains">At least one chain, with its MEC nodes in replica order.</param>
-    /// <param name="options">With unequal stakes, every attacker counts as if it had the largest.</param>
+    /// <param name="options">The settings that weigh the votes; null for one vote each.</param>
     /// <param name="failed">The nodes that are down. They use up tolerance, and no attacker is among them.</param>
     public CaptureRisk(
         int nodes, IEnumerable<(ImmutableArray<int> Members, string Protocol)> chains, ChainOptions? options = null,
@@ -29,9 +33,11 @@ internal sealed class CaptureRisk
             let voters = chain.Members.Take(protocol.Committee!.Voters(chain.Members.Length)).ToArray()
             let down = ShardLayout.FindReplicas(voters, failed)
             let running = voters.Except(failed).Select(node => node - failed.Count(other => other < node))
-            let byStake = options?.WeighVotes(chain.Protocol, chain.Members.Length)?.CountToHalt(down) - 1
+            let weights = options?.WeighVotes(chain.Protocol, chain.Members.Length)
             select (Voters: running.Order().ToArray(),
-                Tolerated: byStake ?? (protocol.CountToleratedByzantine(chain.Members.Length) - down.Length));
+                Tolerated: (weights?.CountToHalt(down) - 1)
+                    ?? (protocol.CountToleratedByzantine(chain.Members.Length) - down.Length),
+                Stake: weights?.FindSpare(down));
         _nodes = nodes - failed.Length;
         _chains = [.. committees.DistinctBy(chain => (string.Join(',', chain.Voters), chain.Tolerated))];
     }
@@ -52,6 +58,41 @@ internal sealed class CaptureRisk
             return new Risk(0);
         }
 
+        var byCount = ComputeByCount(byzantine, maxSteps);
+        if (_chains.All(chain => chain.Stake is null))
+        {
+            return byCount;
+        }
+
+        // A count takes every attacker for one of the largest stakes, and so only bounds the risk.
+        var byStake = ComputeByStake(byzantine);
+        return byStake?.Probability <= byCount.Probability + RoundingError
+            ? byStake.Value
+            : byCount with { IsUpperBound = true };
+    }
+
+    private Risk? ComputeByStake(int byzantine)
+    {
+        SpareStake[] stakes = [.. _chains.Select(chain => chain.Stake).OfType<SpareStake>()];
+        if (stakes.Length < _chains.Length)
+        {
+            return null;
+        }
+
+        int[] voters = [.. _chains.SelectMany(chain => chain.Voters)];
+        if (voters.Distinct().Count() == voters.Length)
+        {
+            return StakeRisk.Compute(_nodes, byzantine, stakes);
+        }
+
+        // Each chain has the same stakes unless some of its members are down.
+        var unionBound = stakes.GroupBy(stake => (stake.Shares.Length, stake.Spare))
+            .Sum(equal => equal.Count() * (StakeRisk.Compute(_nodes, byzantine, [equal.First()])?.Probability ?? 1));
+        return new Risk(Math.Min(1, unionBound), IsUpperBound: true);
+    }
+
+    private Risk ComputeByCount(int byzantine, long maxSteps)
+    {
         var chainsByNode = _chains.SelectMany((chain, index) => chain.Voters.Select(node => (node, index)))
             .ToLookup(membership => membership.node, membership => membership.index);
         var sizes = _chains.Select(chain => (Size: chain.Voters.Length, chain.Tolerated));

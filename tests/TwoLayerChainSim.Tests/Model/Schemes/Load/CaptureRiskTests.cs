@@ -51,6 +51,31 @@ public class CaptureRiskTests
         }
     }
 
+    [Theory]
+    [InlineData(0.3, 1)]
+    [InlineData(0.5, 2, 9)]
+    [InlineData(1, 1, 13, 14, 15)]
+    public void Unequal_stakes_give_the_share_of_the_placements_too(double skew, int shards, params int[] down)
+    {
+        const int Sites = 16;
+        int[][] chains = [.. Enumerable.Range(0, Sites).Chunk(Sites / shards)];
+        var failed = down.Sum(site => 1 << site);
+        double SumStakes(int[] chain, int set) =>
+            chain.Select((site, rank) => ((set >> site) & 1) * Math.Pow(rank + 1, -skew)).Sum();
+        bool Breaks(int set) => chains.Any(chain => 3 * SumStakes(chain, set | failed) >= SumStakes(chain, set: -1));
+        var expected = Enumerable.Range(0, 1 << Sites).Where(set => (set & failed) == 0)
+            .GroupBy(set => BitOperations.PopCount((uint)set)).Select(sets => sets.Average(set => Breaks(set) ? 1 : 0));
+
+        var risk = new CaptureRisk(
+            Sites, chains.Select(chain => (chain.ToImmutableArray(), "pos")), new() { StakeSkew = skew }, down);
+
+        Assert.All(expected, (share, attackers) =>
+        {
+            var (probability, isUpperBound) = risk.Compute(attackers);
+            Assert.InRange(probability, share - 1e-12, isUpperBound ? (1.01 * share) + 1e-4 : share + 1e-12);
+        });
+    }
+
     [Fact]
     public void Too_many_overlapping_chains_give_a_bound_that_is_called_one()
     {
