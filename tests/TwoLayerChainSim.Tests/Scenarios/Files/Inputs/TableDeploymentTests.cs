@@ -74,6 +74,11 @@ public sealed class TableDeploymentTests
     }
 
     [Fact]
+    public void Several_tasks_have_just_the_devices_of_the_table() => Assert.Equal(
+        ListNodes(CreateWorld([.. Table, Links])).Count(),
+        ListNodes(CreateWorld([.. Table, Links, "load.tasks=3", "load.task-cells=2"])).Count());
+
+    [Fact]
     public void A_search_for_more_devices_limits_the_voters_of_the_fullest_site()
     {
         var scenario = Read([.. Table, "total-devices=140"]);
