@@ -27,7 +27,8 @@ internal sealed record FailedSites(int[] Named, int Drawn)
         // The larger side of a partition goes on.
         var partitions = world.Faults.Cuts?.Partitions ?? SitePartitions.None;
         var cutOff = Enumerable.Range(0, sites)
-            .Where(site => partitions.ListObstacles(site, server: null, IsLastingAndNamed).Length > 0);
+            .Where(site => partitions.ListObstacles(site, server: null, IsLastingAndNamed).Length > 0)
+            .Union(world.Faults.Cuts?.ListSitesWithoutLastingRoute() ?? []);
         var drawnCutOff = partitions.Faults.Where(fault => !fault.Ends).Select(fault => CountDrawn(fault.Select))
             .Sum(chosen => Math.Min(chosen, sites - chosen));
         return new([.. named.Union(cutOff)], victims.Sum(CountDrawn) + drawnCutOff);

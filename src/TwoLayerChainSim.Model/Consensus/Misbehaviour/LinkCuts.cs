@@ -54,7 +54,7 @@ internal sealed class LinkCuts(
         if (_current is not { } current || now >= current.ValidUntil)
         {
             var next = _changes.FirstOrDefault(time => time > now && time < FaultWindow.Never, SimTime.MaxValue);
-            _current = current = (FindRemainder(episode: 0, now).Routes, next);
+            _current = current = (FindRemainder(fault => IsOn(fault, episode: 0, now)).Routes, next);
         }
 
         return current;
@@ -63,6 +63,14 @@ internal sealed class LinkCuts(
     /// <summary>Returns true if a site cannot reach its server or, without one, the largest part.</summary>
     public bool IsCutOff(int site, int episode, SimTime time) =>
         IsPartitioned(site, episode, time) || LacksRoute(site, episode, time);
+
+    /// <summary>Lists the sites that the lasting cuts of links separate from the largest part.</summary>
+    public IEnumerable<int> ListSitesWithoutLastingRoute()
+    {
+        var (routes, centre) = FindRemainder(fault => fault is { Ends: false, IsNothing: false });
+        return Enumerable.Range(0, topology.Cells.Length)
+            .Where(site => !routes.AreConnected(GetNode(site), GetNode(centre)));
+    }
 
     /// <summary>Returns true if a partition cuts a site off.</summary>
     public bool IsPartitioned(int site, int episode, SimTime time) => ListObstacles(site, episode, time).Length > 0;
@@ -89,7 +97,7 @@ internal sealed class LinkCuts(
 
     private bool LacksRoute(int site, int episode, SimTime time)
     {
-        var remainder = FindRemainder(episode, time);
+        var remainder = FindRemainder(fault => IsOn(fault, episode, time));
         var centre = _serverBySite.GetValueOrDefault(site, remainder.SiteInLargestPart);
         return !remainder.Routes.AreConnected(GetNode(site), GetNode(centre));
     }
@@ -109,16 +117,14 @@ internal sealed class LinkCuts(
     private bool IsOn(FaultSpec fault, int episode, SimTime time) => fault.FirstEpisode <= _lastStart
         && _episodes.Prepend(episode).Any(current => fault.MayBeOn(current, time, time));
 
-    private Remainder FindRemainder(int episode, SimTime time)
+    private Remainder FindRemainder(Func<FaultSpec, bool> isActive)
     {
-        bool IsActive(FaultSpec fault) => IsOn(fault, episode, time);
-
-        var key = string.Concat(cuts.Select(cut => IsActive(cut.Fault) ? '1' : '0'));
+        var key = string.Concat(cuts.Select(cut => isActive(cut.Fault) ? '1' : '0'));
         if (!_remainders.TryGetValue(key, out var remainder))
         {
             var routes = new BackboneRoutes(topology.Backbone, topology.Backbone.Routing)
             {
-                CutLinks = cuts.Where(cut => IsActive(cut.Fault)).SelectMany(cut => cut.Links).ToHashSet(),
+                CutLinks = cuts.Where(cut => isActive(cut.Fault)).SelectMany(cut => cut.Links).ToHashSet(),
             };
             _remainders[key] = remainder = new Remainder(routes, FindSiteInLargestPart(routes));
         }
