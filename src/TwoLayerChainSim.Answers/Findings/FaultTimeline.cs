@@ -38,7 +38,8 @@ internal static class FaultTimeline
 
     /// <summary>Returns whether a fault began after the runs of a point, but counts for their mean or stop.</summary>
     public static bool ActsOnlyLater(ObservedPoint point, FaultSpec fault) =>
-        BeginsAfterRuns(point, fault) && LastingFaults.ListDue(point.Run.Scenario).Contains(fault)
+        (fault.FirstEpisode > point.Settings.Episodes || BeginsAfterRuns(point, fault))
+        && LastingFaults.List(point.Run.Scenario).Contains(fault)
         && point.Counts.Any(run => run.Recovery is not null || run.StopsLater);
 
     /// <summary>Says why a fault hit nothing in the runs of a point.</summary>
@@ -248,6 +249,9 @@ internal static class FaultTimeline
 
     private static string DescribePeriod(FaultSpec fault, ObservedPoint point)
     {
+        // A plan lets a lasting fault begin at once.
+        var firstHit = point.ListHits(fault).Select(run => run.FirstEpisode).Where(first => first > 0);
+        fault = fault with { FirstEpisode = firstHit.Append(fault.FirstEpisode).Min() };
         if (fault.Window != FaultWindow.Always)
         {
             var end = fault.Window.End == FaultWindow.Never ? "on" : $"to {FormatTime(fault.Window.End)}";

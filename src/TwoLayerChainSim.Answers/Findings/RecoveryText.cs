@@ -18,7 +18,8 @@ internal static class RecoveryText
         var rotations = rotates ? ", over whole rotations of the leaders" : "";
         var longest = timed.SelectMany(point => point.Counts).Where(run => run.Recovery is { IsOwn: false })
             .Max(run => run.Recovery?.Episodes);
-        var source = longest is null ? "" : $" (up to {Phrases.Count([longest.Value], "episode")} without training)";
+        var source =
+            longest is null ? "" : $" (a further run of up to {Phrases.Count([longest.Value], "episode")})";
 
         // Without an election, the episode of the onset differs only by chance.
         double[] costs =

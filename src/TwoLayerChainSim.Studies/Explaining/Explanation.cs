@@ -254,14 +254,9 @@ internal sealed class Explainer(
     private RecoveryWindow? FindRecovery(CancellationToken cancellation)
     {
         var (run, reports, _) = Execute(new(scenario.Settings.Episodes, world => world), cancellation);
-        if (!RecoveryWindow.IsNeeded(scenario, run))
-        {
-            return null;
-        }
-
-        var own = RecoveryWindow.FindOwn(scenario, run, reports);
-        return own is null ? RecoveryWindow.Simulate(scenario, change => Execute(change, cancellation))
-            : reports[^1].Counts.Aggregated > 0 ? own
+        return RecoveryWindow.IsNeeded(scenario, run, reports)
+            ? RecoveryWindow.FindOwn(scenario, run, reports)
+                ?? RecoveryWindow.Simulate(scenario, reports[^1], change => Execute(change, cancellation))
             : null;
     }
 

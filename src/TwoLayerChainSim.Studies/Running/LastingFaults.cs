@@ -20,21 +20,38 @@ internal static class LastingFaults
     public static IEnumerable<FaultSpec> List(ResolvedScenario scenario) =>
         scenario.Settings.World.Faults.ListLasting(scenario.Settings.World.MecNodes);
 
-    /// <summary>Lists those that are due within the episodes, or at any time.</summary>
-    public static IEnumerable<FaultSpec> ListDue(ResolvedScenario scenario) =>
-        List(scenario).Where(fault => fault.FirstEpisode <= scenario.Settings.Episodes);
+    /// <summary>Returns whether any of them can act on the design. Without a committee, only an outage can.</summary>
+    public static bool AreNoticed(ResolvedScenario scenario) =>
+        List(scenario).Any(fault => fault.IsOutage || scenario.ConsensusKey is not null);
+
+    /// <summary>Returns whether a fault belongs to the long operation that continues a run.</summary>
+    /// <remarks>Any other fault does so if it is on when the run ends, and is at least half as long.</remarks>
+    /// <param name="last">The last episode of that run.</param>
+    public static bool Stays(ResolvedScenario scenario, FaultSpec fault, EpisodeReport last) =>
+        List(scenario).Contains(fault)
+        || (fault.MayBeOn(last.Episode, last.EndedAt, last.EndedAt)
+            && fault.LastEpisode - fault.FirstEpisode + 1 >= last.Episode / 2.0
+            && (fault.Window.End - fault.Window.Start).TotalSeconds >= last.EndedAt.TotalSeconds / 2);
 
     /// <summary>Returns the faults of the long operation alone, which all begin with an episode.</summary>
-    public static FaultPlan Settle(ResolvedScenario scenario)
+    /// <param name="last">The last episode of the user's run.</param>
+    public static FaultPlan Settle(ResolvedScenario scenario, EpisodeReport last)
     {
         return new(ImmutableArray.CreateRange(scenario.Settings.World.Faults.Faults, SettleOne));
 
         // A fault keeps its place in the list, which names its random streams.
-        FaultSpec SettleOne(FaultSpec fault) =>
-            fault.Ends || fault.FirstEpisode > scenario.Settings.Episodes ? fault with { LastEpisode = 0 }
-            : fault.Window == FaultWindow.Always ? fault
-            : fault with { Window = FaultWindow.Always, FirstEpisode = Math.Max(2, fault.FirstEpisode) };
+        FaultSpec SettleOne(FaultSpec fault) => Stays(scenario, fault, last)
+            ? MakeLasting(fault, beginsAtOnce: fault.FirstEpisode == 1 && fault.Window.Start == SimTime.Zero)
+            : fault with { LastEpisode = 0 };
     }
+
+    /// <summary>Returns a fault that begins with the first or the second episode, and never ends.</summary>
+    public static FaultSpec MakeLasting(FaultSpec fault, bool beginsAtOnce) => fault with
+    {
+        Window = FaultWindow.Always,
+        FirstEpisode = beginsAtOnce ? 1 : 2,
+        LastEpisode = FaultSpec.MaxEpisode,
+    };
 
     /// <summary>Counts the episodes in which each leader has its share of the turns; 1 if the leader stays.</summary>
     /// <param name="isDown">Tells the sites that the outages have hit in a run; null before a run.</param>

@@ -14,8 +14,6 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
     /// <summary>The episodes after the onset in which a chain works off its queue of transactions.</summary>
     private const int BacklogEpisodes = 2;
 
-    /// <summary>Null as long as no run has had the faults of the long operation alone.</summary>
-    private RecoveryWindow? _window;
     private Measurement[]? _means;
     private Recovery? _recovery;
 
@@ -26,7 +24,7 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
     {
         var scenario = planned.Scenario;
         if (planned.Trials is not null || IsStress(planned) || scenario.Settings.World.Transactions.Total > 0
-            || !LastingFaults.ListDue(scenario).Any())
+            || !LastingFaults.AreNoticed(scenario))
         {
             return 0;
         }
@@ -39,44 +37,30 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
     /// <returns>Null if the means of all episodes stay.</returns>
     public static RecoveredTimes? Find(PlannedRun planned, SchemeRun run, List<EpisodeReport> reports)
     {
-        if (IsStress(planned) || !RecoveryWindow.IsNeeded(planned.Scenario, run))
+        if (IsStress(planned) || !RecoveryWindow.IsNeeded(planned.Scenario, run, reports))
         {
             return null;
         }
 
         var hasTransactions = run.Load is { Transactions: not null };
-        var times = new RecoveredTimes(planned, [.. reports], hasTransactions)
+        var times = new RecoveredTimes(planned, [.. reports], hasTransactions);
+        var (scenario, warmUp) = (planned.Scenario, planned.WarmUpEpisodes);
+        if (!hasTransactions && RecoveryWindow.FindOwn(scenario, run, reports, warmUp) is { } own)
         {
-            _window = RecoveryWindow.FindOwn(planned.Scenario, run, reports),
-        };
-        if (times._window is not var (_, onset, rotation))
-        {
-            return times;
-        }
-
-        // A chain that stopped has no time.
-        if (reports[^1].Counts.Aggregated == 0)
-        {
-            return null;
-        }
-
-        var spare = planned.Scenario.Settings.Episodes - Math.Max(onset, planned.WarmUpEpisodes);
-        if (spare >= rotation && !hasTransactions)
-        {
-            times.Measure(run, reports, timed: spare - (spare % rotation), isOwn: true);
+            times.Measure(run, reports, own.Onset, own.CountTimed(scenario, warmUp), isOwn: true);
         }
 
         return times;
     }
 
-    /// <summary>Replaces the means of a result, after a longer run without training if its own is too short.</summary>
+    /// <summary>Replaces the means of a result, after a longer run if its own is too short.</summary>
     /// <param name="addProgress">Gets the share of <see cref="EstimateWork"/> that each added episode has done.</param>
     public ReplicationResult Apply(
         ReplicationResult result, RunFactory factory, Action<double> addProgress, CancellationToken cancellation)
     {
         if (_means is null)
         {
-            var (run, reports, ledgers) = MeasureLongerRun(factory.WithoutTraining, addProgress, cancellation);
+            var (run, reports, ledgers) = MeasureLongerRun(ChooseFactory(factory), addProgress, cancellation);
             if (PointStatuses.HasStopped(ledgers, run.World.Outages.Report))
             {
                 return result with { Activity = AddStop(result.Activity!, run, reports) };
@@ -96,6 +80,12 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
     private static bool IsStress(PlannedRun planned) =>
         planned.Key.Swept.Any(swept => swept.Key.StartsWith("stress.", StringComparison.Ordinal));
 
+    /// <summary>The longer run trains only if it would otherwise assume whom the update check excludes.</summary>
+    private static RunFactory ChooseFactory(RunFactory own) =>
+        TrainingNeed.MayTrain(own.Scenario) && TrainingNeed.AssumesExclusions(own.WithoutTraining.Scenario)
+            ? own
+            : own.WithoutTraining;
+
     /// <summary>Notes a stop that only the longer run has reached, with what explains it.</summary>
     private RunActivity AddStop(RunActivity own, SchemeRun run, List<EpisodeReport> reports)
     {
@@ -114,30 +104,37 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
     private EndedRun MeasureLongerRun(RunFactory factory, Action<double> addProgress, CancellationToken cancellation)
     {
         SchemeRun Create(RunChange change) => factory.Create(planned.Key.Replication, change: change);
-        _window ??= RecoveryWindow.Simulate(Scenario, change => EndedRun.Execute(Create(change), cancellation));
-        var warmUp = Math.Max(_window.Onset, planned.WarmUpEpisodes);
+        var window = RecoveryWindow.Simulate(
+            Scenario, asked[^1], change => EndedRun.Execute(Create(change), cancellation));
+        var warmUp = Math.Max(window.Onset, planned.WarmUpEpisodes);
 
         // The mean is about as precise as one of the user's own episodes.
         var least = Scenario.Settings.Episodes - planned.WarmUpEpisodes;
 
         // The latency of transactions is measured after the warm-up of the sites, which must therefore cover the onset.
         least = Math.Max(least, hasTransactions ? LastingFaults.TimedPerWarmUp * (warmUp + BacklogEpisodes) : 1);
-        var timed = _window.Rotation * Rounding.Up((double)least / _window.Rotation);
+        var timed = window.Rotation * Rounding.Up((double)least / window.Rotation);
         warmUp = hasTransactions ? timed / LastingFaults.TimedPerWarmUp : warmUp;
 
-        var run = Create(new(warmUp + timed, _window.Apply));
+        var run = Create(new(warmUp + timed, window.Apply));
         var workPerEpisode = EstimateWork(planned) / (run.Episodes * run.Tasks.Count);
         run.EpisodeCompleted += _ => addProgress(workPerEpisode);
         var longer = EndedRun.Execute(run, cancellation);
-        Measure(run, longer.Reports, timed, isOwn: false);
+        Measure(run, longer.Reports, window.Onset, timed, isOwn: false);
         return longer;
     }
 
-    /// <summary>Counts each episode with all lasting faults, and none that ends, with the mean time.</summary>
+    /// <summary>Counts each episode with the faults of the long operation, and no others, with the mean time.</summary>
     private IEnumerable<Measurement> MeasureTimesToTargets()
     {
-        FaultSpec[] lasting = [.. LastingFaults.ListDue(Scenario)];
-        FaultSpec[] ending = [.. Scenario.Settings.World.Faults.Faults.Where(fault => fault.Ends)];
+        // The episodes of a lasting leader are typical, and a training that meets its replacement pays for it.
+        if (!Scenario.RotatesLeaders)
+        {
+            return [];
+        }
+
+        var faults = Scenario.Settings.World.Faults.Faults
+            .ToLookup(fault => LastingFaults.Stays(Scenario, fault, asked[^1]));
         var delays = _means!.Where(mean => mean.Metric == Metrics.Delay)
             .ToDictionary(mean => mean.Task, mean => mean.Value);
         return AccuracyTarget.Measure(asked, Scenario, GetSeconds);
@@ -147,12 +144,12 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
             bool IsOn(FaultSpec fault) =>
                 fault.MayBeOn(report.Episode, report.EndedAt - report.Delay.Total, report.EndedAt);
 
-            var isTypical = lasting.All(IsOn) && !ending.Any(IsOn);
+            var isTypical = faults[true].All(IsOn) && !faults[false].Any(IsOn);
             return (isTypical ? delays.GetValueOrDefault($"{report.Task}") : null) ?? report.Delay.Total.TotalSeconds;
         }
     }
 
-    private void Measure(SchemeRun run, List<EpisodeReport> reports, int timed, bool isOwn)
+    private void Measure(SchemeRun run, List<EpisodeReport> reports, int onset, int timed, bool isOwn)
     {
         _means =
         [
@@ -167,7 +164,7 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
         // In a rotation, the timeouts of the onset recur.
         var delays = _means.Where(mean => mean.Metric == Metrics.Delay && mean.Task.Length > 0);
         var oneOff = Scenario.RotatesLeaders ? 0 : delays.Max(mean => reports
-            .Where(report => _window!.Onset - report.Episode is 0 or 1 && $"{report.Task}" == mean.Task)
+            .Where(report => onset - report.Episode is 0 or 1 && $"{report.Task}" == mean.Task)
             .Max(report => (double?)report.Delay.Total.TotalSeconds) - mean.Value);
         _recovery = new(timed, isOwn, delays.Max(mean => mean.Value) ?? 0, Math.Max(0, oneOff ?? 0));
     }

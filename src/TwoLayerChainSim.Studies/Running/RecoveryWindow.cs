@@ -8,27 +8,36 @@ namespace TwoLayerChainSim.Studies.Running;
 /// <param name="Rotation">The number of episodes after which the delays recur.</param>
 internal sealed record RecoveryWindow(FaultPlan Faults, int Onset, int Rotation)
 {
-    /// <summary>Returns whether a run has lasting faults that its design can notice.</summary>
-    /// <remarks>A total load has its own steady state. Without a committee of sites, only an outage acts.</remarks>
-    public static bool IsNeeded(ResolvedScenario scenario, SchemeRun run) =>
+    /// <summary>Returns whether a run has lasting faults that its design can notice, and has not stopped.</summary>
+    /// <remarks>A total load has its own steady state.</remarks>
+    public static bool IsNeeded(ResolvedScenario scenario, SchemeRun run, List<EpisodeReport> reports) =>
         run.World.Options is { Transactions.Total: 0, Faults.Faults.IsEmpty: false }
-        && LastingFaults.ListDue(scenario).Any(fault => fault.IsOutage || run.World.MecChains.Count > 0);
+        && LastingFaults.AreNoticed(scenario) && reports[^1].Counts.Aggregated > 0;
 
-    /// <summary>Examines a run with the user's faults; null if a lasting one has not begun, or another ends.</summary>
-    public static RecoveryWindow? FindOwn(ResolvedScenario scenario, SchemeRun run, List<EpisodeReport> reports) =>
-        LastingFaults.ListDue(scenario).All(fault => FindOnset(fault, reports) is not null)
-        && !scenario.Settings.World.Faults.Faults.Any(fault => fault is { Ends: true, IsNothing: false })
-            ? Examine(scenario, run, reports)
-            : null;
-
-    /// <summary>Runs the lasting faults alone, up to their onset.</summary>
-    public static RecoveryWindow Simulate(ResolvedScenario scenario, Func<RunChange, EndedRun> execute)
+    /// <summary>Examines the user's run; null unless it has a whole rotation of the long operation.</summary>
+    public static RecoveryWindow? FindOwn(
+        ResolvedScenario scenario, SchemeRun run, List<EpisodeReport> reports, int warmUpEpisodes = 0)
     {
-        var faults = LastingFaults.Settle(scenario);
-        var lastOnset = faults.ListLasting(scenario.Settings.World.MecNodes).Max(fault => fault.FirstEpisode);
-        var (run, reports, _) = execute(new(Math.Max(1, lastOnset), world => world with { Faults = faults }));
+        var isSettled = scenario.Settings.World.Faults.Faults.All(
+            fault => LastingFaults.Stays(scenario, fault, reports[^1]) == FindOnset(fault, reports).HasValue);
+        var window = isSettled ? Examine(scenario, run, reports) : null;
+        return window?.CountTimed(scenario, warmUpEpisodes) > 0 ? window : null;
+    }
+
+    /// <summary>Runs the faults of the long operation alone, up to their onset.</summary>
+    /// <param name="last">The last episode of the user's run.</param>
+    public static RecoveryWindow Simulate(
+        ResolvedScenario scenario, EpisodeReport last, Func<RunChange, EndedRun> execute)
+    {
+        var faults = LastingFaults.Settle(scenario, last);
+        var lastOnset = faults.Faults.Where(fault => !fault.IsNothing).Max(fault => fault.FirstEpisode);
+        var (run, reports, _) = execute(new(lastOnset, world => world with { Faults = faults }));
         return Examine(scenario, run, reports);
     }
+
+    /// <summary>Counts the user's last episodes that make whole rotations after the onset.</summary>
+    public int CountTimed(ResolvedScenario scenario, int warmUpEpisodes) =>
+        (scenario.Settings.Episodes - Math.Max(Onset, warmUpEpisodes)) / Rotation * Rotation;
 
     public WorldOptions Apply(WorldOptions world) => world with { Faults = Faults };
 
@@ -36,7 +45,7 @@ internal sealed record RecoveryWindow(FaultPlan Faults, int Onset, int Rotation)
     {
         var (world, last) = (run.World, reports[^1]);
         var faults = world.Options.Faults;
-        var onset = faults.ListLasting(world.Options.MecNodes).Max(fault => FindOnset(fault, reports)) ?? last.Episode;
+        var onset = faults.Faults.Max(fault => FindOnset(fault, reports)) ?? last.Episode;
 
         // No leaders take turns in a chain that has stopped.
         var rotation = last.Counts.Aggregated == 0
@@ -48,6 +57,6 @@ internal sealed record RecoveryWindow(FaultPlan Faults, int Onset, int Rotation)
 
     /// <remarks>A fault that begins after an episode's vote delays the next one.</remarks>
     private static int? FindOnset(FaultSpec fault, List<EpisodeReport> reports) => reports
-        .Find(report => report.Episode >= fault.FirstEpisode && report.EndedAt > fault.Window.Start)
+        .Find(report => !fault.IsNothing && report.Episode >= fault.FirstEpisode && report.EndedAt > fault.Window.Start)
         ?.Episode + (fault.Window.Start > SimTime.Zero ? 1 : 0);
 }

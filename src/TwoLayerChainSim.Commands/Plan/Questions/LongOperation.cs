@@ -35,8 +35,7 @@ internal static class LongOperation
 
         var settings = run.Scenario.Settings;
         var world = settings.World;
-        var lastOnset = LastingFaults.List(run.Scenario).Select(fault => fault.FirstEpisode)
-            .Where(first => first <= Math.Max(2, settings.Episodes)).DefaultIfEmpty(1).Max();
+        var lastOnset = LastingFaults.List(run.Scenario).All(fault => fault.FirstEpisode == 1) ? 1 : 2;
 
         // The warm-up includes the onset, whose one-off costs do not recur.
         var timed = Math.Max(CountTimed(settings.Episodes), LastingFaults.TimedPerWarmUp * lastOnset);
@@ -88,7 +87,9 @@ internal static class LongOperation
 
             // A long operation lies after the onset of a lasting fault, and after the one election that it causes.
             var faults = ImmutableArray.CreateRange(world.Faults.Faults, fault =>
-                LastingFaults.List(scenario).Contains(fault) ? fault with { Window = FaultWindow.Always } : fault);
+                LastingFaults.List(scenario).Contains(fault)
+                    ? LastingFaults.MakeLasting(fault, beginsAtOnce: fault.FirstEpisode == 1 || !IsLengthened(scenario))
+                    : fault);
             return world with { Faults = world.Faults with { Faults = faults }, StartsAfterElection = true };
         }
     }

@@ -7,7 +7,7 @@ namespace TwoLayerChainSim.Model.Consensus.Misbehaviour;
 /// <summary>One fault of a scenario: its kind, victims, time and strength.</summary>
 public sealed record FaultSpec
 {
-    private const int MaxEpisode = 100_000;
+    internal const int MaxEpisode = 100_000;
 
     [Setting("Name that seeds the fault's random draws; defaults to its kind, numbered if repeated", "[P]")]
     public string Name { get; init; } = "";

@@ -18,7 +18,8 @@ public class GivenInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Theory]
     [InlineData("run", "mec-down, nodes: [3], start: 1 h, stop: 25 h", "it begins after the last episode has ended")]
     [InlineData("why", "mec-down, nodes: [3], start: 1 h, stop: 2 h", "it begins after the last episode has ended")]
-    [InlineData("run", "mec-down, count: 1, from-episode: 5", "it begins in episode 5, after the last one")]
+    [InlineData("run", "mec-down, count: 1, from-episode: 5, to-episode: 6",
+        "it begins in episode 5, after the last one")]
     [InlineData("run", "mec-down, count: 1, start: 1 s, stop: 2 s", "in its period, its sites hold no update")]
     [InlineData("run", "slow-device, count: 1, factor: 9, start: 1 s, stop: 2 s", "it lasts whole episodes, and none")]
     [InlineData("run", "slow-device, fraction: 0.01, factor: 9", "its fraction rounds to no victim")]
@@ -80,16 +81,17 @@ public class GivenInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         var (up, down) = (Ask(Command), Ask($"{Command} {Inject("mec-down, count: 1, from-episode: 2")}"));
 
-        Assert.Equal(up.Measure("delay"), down.Measure("delay"));
-        Assert.Contains("never acted", down.Text);
+        Assert.Equal(up.Measure("delay", ("episode", "1")), down.Measure("delay", ("episode", "1")));
+        Assert.Contains("begins after the last episode of two-layer, so only the long operation has it", down.Text);
     }
 
     [Fact]
     public void A_study_that_ends_before_a_fault_is_named()
     {
         const string Studies = "--set compare.studies={Short:~{designs:~[flchain],~episodes:~1}}";
+        var outage = Inject("mec-down, count: 1, from-episode: 3, to-episode: 4");
 
-        var text = Ask($"compare {Timed} --designs flchain {Studies} {Inject("mec-down, count: 1, from-episode: 3")}");
+        var text = Ask($"compare {Timed} --designs flchain {Studies} {outage}");
 
         Assert.Contains("The fault mec-down never acted in 'Short': it begins in episode 3", text.Text);
         Assert.Contains("Faults: outage in episodes 3 to 4.", text.Text);

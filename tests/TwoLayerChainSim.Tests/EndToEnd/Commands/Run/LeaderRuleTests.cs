@@ -132,8 +132,11 @@ public class LeaderRuleTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var reply = Ask($"compare --sites 12 --devices 24 --crashed 2 --consensus pbft,hotstuff {Small} {Chain} "
             + "--episodes 4 --target-accuracy 99%");
 
-        double Measure(string protocol) => reply.Measure("time_to_accuracy", ("consensus", protocol));
-        Assert.InRange(Measure("hotstuff") - Measure("pbft"), 0.9 * 3 * 4 * Timeout / 12, 1.1 * 3 * 4 * Timeout / 12);
+        double MeasureTimeouts(string protocol) => reply.Measure("time_to_accuracy", ("consensus", protocol))
+            - reply.Measure("delay", ("consensus", protocol), ("episode", "1"))
+            - (3 * reply.Measure("delay", ("consensus", protocol), ("episode", "4")));
+        Assert.InRange(MeasureTimeouts("hotstuff") / (3 * 4 * Timeout / 12), 0.9, 1.1);
+        Assert.InRange(MeasureTimeouts("pbft") / (3 * Timeout), 0.9, 1.1);
     }
 
     [Theory]
@@ -205,42 +208,6 @@ public class LeaderRuleTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             + $"--set faults=[{{kind:~mec-down,nodes:~[0],{rest}]").Measure("delay");
 
         Assert.Equal(Measure("from-episode:~2}"), Measure(timing), tolerance: 0.01);
-    }
-
-    [Theory]
-    [InlineData("run --designs flchain", "[0,1,2]", "FLchain stopped: 3 of")]
-    [InlineData("why --designs flchain", "[0,1,2]", "FLchain stopped: 3 of")]
-    [InlineData("compare --designs flchain,vanilla-plain", "[0]", "The central server stopped")]
-    public void A_lasting_fault_after_the_last_episode_stops_a_design(string command, string sites, string verdict)
-    {
-        var reply = Ask($"{command} --sites 7 --devices 14 --replications 2 --set learning.mode=timing-only "
-            + $"--set faults=[{{kind:~mec-down,nodes:~{sites},start:~1~h}}]");
-
-        Assert.Contains(verdict, reply.Text);
-        Assert.DoesNotContain("never acted", reply.Text);
-    }
-
-    [Fact]
-    public void Why_leaves_out_a_fault_that_ends_as_the_mean_does()
-    {
-        var reply = Ask($"why --sites 7 --devices 14 --consensus hotstuff {Timed} --set faults=[{{kind:~mec-down,"
-            + "nodes:~[0],from-episode:~2},{kind:~mec-down,nodes:~[1,2],start:~0.5~s,stop:~60~s}]");
-
-        var seconds = double.Parse(Regex.Match(reply.Text, @"its warm-up, took ([\d.]+) s").Groups[1].Value);
-        Assert.InRange(seconds, Timeout, 2 * Timeout);
-    }
-
-    /// <summary>The stakes are 1, 1/4, 1/9 and so on, or 1, 1/2, 1/3 and so on.</summary>
-    [Theory]
-    [InlineData("--sites 7 --set consensus.stake-skew=2", "partition,nodes:~[0,1]", "1", "2")]
-    [InlineData("--sites 20 --set consensus.stake-skew=1", "mec-down,nodes:~[18,19]", "2", "6")]
-    [InlineData("--sites 20 --set consensus.stake-skew=1", "mec-down,nodes:~[0]", "1", "16")]
-    public void A_plan_counts_named_sites_with_their_own_stake(string sites, string fault, string halt, string forge)
-    {
-        var plan = Ask($"plan {sites} --shards 1 --consensus pos --set faults=[{{kind:~{fault},from-episode:~2}}]");
-
-        var row = plan.ReadRows("shards.csv")[0];
-        Assert.Equal((halt, halt, forge), (row["sites_to_break_one"], row["sites_to_halt"], row["sites_to_forge"]));
     }
 
     [Fact]

@@ -1,0 +1,108 @@
+using System.Text.RegularExpressions;
+
+namespace TwoLayerChainSim.Tests.EndToEnd;
+
+/// <summary>All commands and designs agree on the long operation with a scenario's lasting faults.</summary>
+[Trait("Category", "EndToEnd")]
+public class LongOperationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
+{
+    private const double Timeout = 3.5;
+    private const string Untrained = "--set learning.mode=timing-only";
+    private const string Timed = $"--designs flchain --replications 1 {Untrained}";
+    private const string Slow = "kind:~slow-device,fraction:~0.2,factor:~20";
+
+    [Theory]
+    [InlineData("run --designs flchain", "[0,1,2]", "FLchain stopped: 3 of")]
+    [InlineData("why --designs flchain", "[0,1,2]", "FLchain stopped: 3 of")]
+    [InlineData("compare --designs flchain,vanilla-plain", "[0]", "The central server stopped")]
+    public void A_lasting_fault_after_the_last_episode_stops_a_design(string command, string sites, string verdict)
+    {
+        var reply = Ask($"{command} --sites 7 --devices 14 --replications 2 --set learning.mode=timing-only "
+            + $"--set faults=[{{kind:~mec-down,nodes:~{sites},start:~1~h}}]");
+
+        Assert.Contains(verdict, reply.Text);
+        Assert.DoesNotContain("never acted", reply.Text);
+    }
+
+    [Fact]
+    public void Why_leaves_out_a_fault_that_ends_as_the_mean_does()
+    {
+        var reply = Ask($"why --sites 7 --devices 14 --consensus hotstuff {Timed} --set faults=[{{kind:~mec-down,"
+            + "nodes:~[0],from-episode:~2},{kind:~mec-down,nodes:~[1,2],start:~0.5~s,stop:~60~s}]");
+
+        var seconds = double.Parse(Regex.Match(reply.Text, @"its warm-up, took ([\d.]+) s").Groups[1].Value);
+        Assert.InRange(seconds, Timeout, 2 * Timeout);
+    }
+
+    /// <summary>The stakes are 1, 1/4, 1/9 and so on, or 1, 1/2, 1/3 and so on.</summary>
+    [Theory]
+    [InlineData("--sites 7 --set consensus.stake-skew=2", "partition,nodes:~[0,1]", "1", "2")]
+    [InlineData("--sites 20 --set consensus.stake-skew=1", "mec-down,nodes:~[18,19]", "2", "6")]
+    [InlineData("--sites 20 --set consensus.stake-skew=1", "mec-down,nodes:~[0]", "1", "16")]
+    public void A_plan_counts_named_sites_with_their_own_stake(string sites, string fault, string halt, string forge)
+    {
+        var plan = Ask($"plan {sites} --devices 20 --shards 1 --consensus pos --designs flchain --model-size 4kB "
+            + $"--set faults=[{{kind:~{fault},from-episode:~2}}]");
+
+        var row = plan.ReadRows("shards.csv")[0];
+        Assert.Equal((halt, halt, forge), (row["sites_to_break_one"], row["sites_to_halt"], row["sites_to_forge"]));
+    }
+
+    [Fact]
+    public void A_plan_counts_the_sites_behind_a_lasting_cut()
+    {
+        var network = scratch.NewFolder() + ".csv";
+        File.WriteAllText(network, "from,to,rate,latency\n" + string.Concat(
+            "A,B B,C C,D D,E E,A E,F F,G".Split(' ').Select(link => $"{link},1 Gbit/s,1 ms\n")));
+
+        var plan = Ask(
+            $"plan --network {network} --compromised 1 --shards 1 --set faults=[{{kind:~link-down,between:~[E,F]}}]");
+
+        var row = plan.ReadRows("shards.csv")[0];
+        Assert.Equal(("1", "1"), (row["sites_to_halt"], row["capture_risk"]));
+    }
+
+    [Fact]
+    public void A_plan_for_a_server_has_a_late_outage_in_every_episode()
+    {
+        double Measure(int first) => Ask("plan --sites 4 --devices 40 --model-size 2MB --designs central --quick "
+            + $"--deadline 500s --set faults=[{{kind:~mec-down,nodes:~[2],from-episode:~{first}}}]")
+            .Measure("load_delay");
+
+        Assert.Equal(Measure(1), Measure(8));
+    }
+
+    [Fact]
+    public void A_later_fault_of_devices_is_in_no_mean()
+    {
+        double Measure(string other) => Ask($"run --sites 8 --devices 40 {Timed} "
+            + $"--set faults=[{{kind:~mec-down,nodes:~[3],start:~1~h}}{other}]").Measure("delay");
+
+        Assert.Equal(Measure(""), Measure($",{{{Slow},start:~2~h}}"));
+    }
+
+    [Theory]
+    [InlineData("pbft", "stop:~24~h")]
+    [InlineData("ibft", "to-episode:~8")]
+    public void A_fault_that_outlasts_the_run_stays_in_the_mean(string protocol, string end)
+    {
+        double Measure(string fault) => Ask($"run --sites 8 --devices 40 --crashed 1 --consensus {protocol} {Timed} "
+            + $"--set faults=[{{{fault}}}]").Measure("delay");
+
+        Assert.Equal(Measure(Slow), Measure($"{Slow},{end}"));
+    }
+
+    [Fact]
+    public void The_further_run_trains_if_the_exclusions_depend_on_it()
+    {
+        double Measure(int episodes) => Ask("run --sites 4 --devices 40 --model-size 2MB --replications 1 "
+            + "--set learning.model=softmax --set learning.samples-per-device=40 --set learning.test-samples=100 "
+            + $"--set learning.partition=label-shards --attackers 40% --consensus ibft --episodes {episodes} "
+            + "--set faults=[{kind:~mec-down,nodes:~[3],from-episode:~2}]").Measure("energy");
+
+        // Both means are over the episodes 3 to 5, which the shorter study takes from its further run.
+        Assert.Equal(1, Measure(3) / Measure(5), tolerance: 1e-6);
+    }
+
+    private CommandReply Ask(string command) => CommandReply.Ask(command, scratch.NewFolder());
+}
