@@ -147,11 +147,16 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
         return isInterrupted;
     }
 
-    /// <summary>Returns the next time at which enough of some sites are up for an episode; null for never.</summary>
-    internal SimTime? FindReturn(IReadOnlyList<int> sites, int episode, SimTime now, int needed = 1) => sites
+    /// <summary>Returns the next time at which one of some sites is up for an episode; null for never.</summary>
+    internal SimTime? FindReturn(IReadOnlyList<int> sites, int episode, SimTime now) =>
+        FindReturn(sites, episode, now, areEnough: sites.Any);
+
+    /// <param name="areEnough">Judges a time by a function that tells the sites that are up.</param>
+    internal SimTime? FindReturn(
+        IReadOnlyList<int> sites, int episode, SimTime now, Func<Func<int, bool>, bool> areEnough) => sites
         .SelectMany(site => ListTimedOutages(site, now, FaultWindow.Never), (_, outage) => outage.Window.End)
         .Prepend(now).Distinct()
-        .Where(time => time < FaultWindow.Never && sites.Count(site => !IsDown(site, episode, time)) >= needed)
+        .Where(time => time < FaultWindow.Never && areEnough(site => !IsDown(site, episode, time)))
         .Min(time => (SimTime?)time);
 
     /// <summary>Returns the next start of a timed outage at one of some sites; null if there is none.</summary>

@@ -174,7 +174,7 @@ internal sealed class BlockFlBft : IScheme, ITracksExposure
         bool CanVote(int device) => _world.CellOf(device) is var cell and not CellularNetwork.Nowhere
             && episode.IsUp(cell) && (informed?.Contains(device) ?? !episode.SiteCopies.Unreached.Contains(cell));
         int[] missing = quorum is null ? [] : [.. ListMissingVoters(episode, quorum, CanVote)];
-        var lacksQuorum = episode.MecNodesUp.IsEmpty || quorum?.IsReachedWithout(missing.Length) == false;
+        var lacksQuorum = episode.MecNodesUp.IsEmpty || quorum?.IsReachedWithout(missing) == false;
         ImmutableArray<int> devices =
             [.. _devices.Where(device => !episode.Participation.IsOut(device) && (lacksQuorum || CanVote(device)))];
         if (devices.IsEmpty)

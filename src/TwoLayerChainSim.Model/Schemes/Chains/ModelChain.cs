@@ -389,7 +389,7 @@ internal sealed class ModelChain : Chain, ILoadedChain
 
     /// <summary>Lists the members to which a vote sends the block. One that is behind votes only if needed.</summary>
     private ImmutableArray<int> ListSitesInUse(Episode episode) =>
-        World.Faults.HasOutages && Quorum!.Voters.Count(episode.IsUpToDate) >= Quorum.Size
+        World.Faults.HasOutages && Quorum!.IsReachedBy(episode.IsUpToDate)
             ? Nodes.RemoveAll(episode.IsBehind)
             : Nodes;
 

@@ -37,7 +37,7 @@ internal static class OutageTimeouts
         ImmutableArray<int> ListSitesInUse(SimTime time)
         {
             // A decision that has a quorum only once a site is back needs the link of that site.
-            var needsReturn = faults.FindReturn(quorum.Voters, episode.Number, time, quorum.Size) > time;
+            var needsReturn = quorum.FindReturn(faults, episode.Number, time) > time;
             return needsReturn ? present : present.RemoveAll(site => faults.IsDown(site, episode.Number, time));
         }
     }

@@ -17,9 +17,9 @@ internal static class QuorumWait
         var catchUp = world.Outages.CatchUp;
 
         // A site that is down but has missed nothing recovers within the vote.
-        int[] eligible = [.. quorum.Voters.Where(site => !episode.CannotVote(site))];
-        if (eligible.Count(site => !catchUp.HasMissed(site, episode.Task)) < quorum.Size
-            && world.Faults.FindReturn(eligible, episode.Number, now, quorum.Size) is { } back
+        var eligible = quorum with { Voters = [.. quorum.Voters.Where(site => !episode.CannotVote(site))] };
+        if (!eligible.IsReachedBy(site => !catchUp.HasMissed(site, episode.Task))
+            && eligible.FindReturn(world.Faults, episode.Number, now) is { } back
             && back > now && back - now <= longestWait)
         {
             await world.Simulator.Delay(back - now, EpisodeCauses.NobodyConnected);
@@ -28,13 +28,11 @@ internal static class QuorumWait
         episode.BeginCatchUp();
         foreach (var member in quorum.Voters)
         {
-            while (catchUp.FindTransfer(member) is { } transfer && CountVoters() < quorum.Size)
+            while (catchUp.FindTransfer(member) is { } transfer && !quorum.IsReachedBy(episode.IsUpToDate))
             {
                 await transfer;
             }
         }
-
-        int CountVoters() => quorum.Voters.Count(episode.IsUpToDate);
     }
 
     /// <summary>Ends a decision that has no quorum in this episode as soon as a missing site returns.</summary>
@@ -44,7 +42,7 @@ internal static class QuorumWait
         this Episode episode, SiteQuorum quorum, int[] missing, CommitteeOptions options)
     {
         var (faults, now) = (episode.World.Faults, episode.World.Simulator.Now);
-        if (!faults.HasTimedOutages || quorum.IsReachedWithout(missing.Length)
+        if (!faults.HasTimedOutages || quorum.IsReachedWithout(missing)
             || faults.FindReturn([.. missing.Distinct()], episode.Number, now) is not { } back)
         {
             return options;

@@ -31,7 +31,7 @@ internal readonly record struct OnlineWait(SimDuration Offline, SimDuration CutO
 
         // A shard must not hold up the others while it is down, or if it could never decide after its wait.
         SimTime? FindQuorum(SimTime time) =>
-            shardQuorum is null ? time : faults.FindReturn(shardQuorum.Voters, episode, time, shardQuorum.Size);
+            shardQuorum is null ? time : shardQuorum.FindReturn(faults, episode, time);
         var isDown = FindQuorum(now) != now && FindQuorum(now + shortest) != now + shortest;
         if (wait is not { } found || isDown || FindQuorum(now + found) is null)
         {

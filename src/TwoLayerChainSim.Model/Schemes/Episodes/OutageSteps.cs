@@ -98,7 +98,7 @@ internal static class OutageSteps
     {
         var (faults, now) = (episode.World.Faults, episode.World.Simulator.Now);
         var quorumAt = partner.Quorums.Concat(episode.SiteCopies.Quorums)
-            .Select(quorum => faults.FindReturn(quorum.Voters, episode.Number + 1, now, quorum.Size))
+            .Select(quorum => quorum.FindReturn(faults, episode.Number + 1, now))
             .DefaultIfEmpty(now).Min();
         return quorumAt is { } first && FindTrainer(episode, partner.Task) is { } second
             ? SimTime.Max(SimTime.Max(first, second), partner.OnlineAt)

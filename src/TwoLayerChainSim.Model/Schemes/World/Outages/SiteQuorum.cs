@@ -1,10 +1,11 @@
 using TwoLayerChainSim.Model.Consensus;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour.Links;
 
 namespace TwoLayerChainSim.Model.Schemes.World.Outages;
 
 /// <summary>The sites that vote on a model while they are up, and the number of votes that a decision needs.</summary>
-/// <param name="Voters">A site appears once for each of its votes: those of its devices, or of its stake.</param>
+/// <param name="Voters">A site appears once, or once for each of its devices if those vote.</param>
 internal sealed record SiteQuorum(IReadOnlyList<int> Voters, int Size)
 {
     /// <summary>The votes into which unequal stakes are divided. Only waits count them, and no decision.</summary>
@@ -19,24 +20,30 @@ internal sealed record SiteQuorum(IReadOnlyList<int> Voters, int Size)
             return new([.. sites.Take(committee.Voters(sites.Count))], committee.Quorum(sites.Count));
         }
 
-        int CountVotes(int replica) => (int)Math.Ceiling(StakeVotes * weights.GetShare(replica));
-        int[] votes = [.. sites.SelectMany((site, replica) => Enumerable.Repeat(site, CountVotes(replica)))];
-        return new(votes, committee.Quorum(votes.Length)) { IsWeighted = true };
+        var votes = sites.Index().ToDictionary(
+            member => member.Item, member => (int)Math.Ceiling(StakeVotes * weights.GetShare(member.Index)));
+        return new(sites, committee.Quorum(votes.Values.Sum())) { VotesBySite = votes };
     }
 
-    /// <summary>True if the sites have unequal stakes.</summary>
-    public bool IsWeighted { get; private init; }
+    /// <summary>Null if each voter has one vote.</summary>
+    private Dictionary<int, int>? VotesBySite { get; init; }
 
-    public bool IsReachedWithout(int missing) => Voters.Count - missing >= Size;
+    public int CountVotes(int site) => VotesBySite?[site] ?? 1;
+
+    public bool IsReachedBy(Func<int, bool> canVote) => Voters.Where(canVote).Sum(CountVotes) >= Size;
+
+    public bool IsReachedWithout(int[] missing) => Voters.Sum(CountVotes) - missing.Sum(CountVotes) >= Size;
+
+    /// <summary>Returns the next time at which a quorum is up for an episode; null for never.</summary>
+    public SimTime? FindReturn(FaultSchedule faults, int episode, SimTime now) =>
+        faults.FindReturn(Voters, episode, now, IsReachedBy);
 
     /// <summary>Lets unequal stakes decide which side of a partition goes on.</summary>
     public void WeighSides(SitePartitions? partitions)
     {
-        foreach (var (site, votes) in IsWeighted ? Voters.CountBy(voter => voter) : [])
+        foreach (var (site, votes) in VotesBySite ?? [])
         {
-            partitions?.Weigh(site, (double)votes / Voters.Count);
+            partitions?.Weigh(site, (double)votes / VotesBySite!.Values.Sum());
         }
     }
-
-    public int CountVotes(int site) => IsWeighted ? Voters.Count(voter => voter == site) : 1;
 }
