@@ -2,9 +2,6 @@ using TwoLayerChainSim.Model.Consensus;
 
 namespace TwoLayerChainSim.Model.Schemes.World.Shards;
 
-/// <summary>A probability, or an upper bound on it.</summary>
-internal readonly record struct Risk(double Probability, bool IsUpperBound = false);
-
 /// <summary>The risk that some chain has more Byzantine voters than its protocol tolerates.</summary>
 internal sealed class CaptureRisk
 {
