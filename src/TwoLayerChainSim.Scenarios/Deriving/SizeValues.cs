@@ -135,11 +135,12 @@ internal static class SizeValues
         var world = values.World;
         if (table.DeviceCount > 0)
         {
-            var isOpen = values[Flag.Devices.Key].IsOpen;
-            values.Imply(DataFiles.DeviceKey, Flag.Devices.Key, CountPerCell(world, table.DeviceCount));
-
             // Several tasks divide the table's devices anew, so only a total keeps their number.
-            if (isOpen && table.DeviceCount >= world.CellsOfAllTasks && values.World.DeviceCount > table.DeviceCount)
+            var isDivided = values[Flag.Devices.Key].IsOpen && world is { DeviceFile: null, Load.Tasks: > 1 };
+            values.Read(DataFiles.DeviceKey, () => values.Imply(
+                DataFiles.DeviceKey, Flag.Devices.Key,
+                isDivided ? DivideDevices(world, table.DeviceCount) : CountPerCell(world, table.DeviceCount)));
+            if (isDivided && values.World.DeviceCount > table.DeviceCount)
             {
                 values.Imply(DataFiles.DeviceKey, Shorthands.Devices, table.DeviceCount);
             }

@@ -129,6 +129,7 @@ public sealed class TableDeploymentTests
     [InlineData("the table names 7 devices, but the scenario has 8", "total-devices=8")]
     [InlineData("it names 4 sites, but the scenario has 5", "network.mec-nodes=5")]
     [InlineData("one task, but the scenario has 2", "load.tasks=2", "load.task-cells=2", "total-devices=7")]
+    [InlineData("found 7, but each task needs a device at each of its 4 sites", "load.tasks=2", "load.task-cells=0")]
     [InlineData("it names 4 sites, but 3 take part", "load.tasks=1", "load.task-cells=3")]
     public void Training_names_the_size_that_differs(string cause, params string[] size) => Assert.Contains(
         ScenarioReader.ReadText("", "test.yaml", [.. Table.Concat(size).Select(ScenarioOverride.Parse)]).Diagnostics,
