@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Studies.Running;
 
 namespace TwoLayerChainSim.Answers.Findings;
 
@@ -28,8 +29,10 @@ internal static class RecoveryText
                where !point.Run.Scenario.RotatesLeaders && point.Counts.Any(run => run.LeaderChanges is not null)
                select point.Counts.Average(run => run.Recovery?.OneOffSeconds ?? 0),
         ];
-        var text =
-            $"Mean times and energies are those of a long operation with the lasting faults{rotations}{source}.";
+        var hasPassing = timed.Any(
+            point => LastingFaults.ListPassing(point.Run.Scenario).Any(fault => !point.IsMissedBy(fault)));
+        var text = $"Mean times and energies are those of a long operation with the lasting faults{rotations}{source}."
+            + (hasPassing ? " They leave out the faults of sites that end." : "");
         if (costs.Length == 0)
         {
             return text;

@@ -254,10 +254,18 @@ internal sealed class Explainer(
     private RecoveryWindow? FindRecovery(CancellationToken cancellation)
     {
         var (run, reports, _) = Execute(new(scenario.Settings.Episodes, world => world), cancellation);
-        return RecoveryWindow.IsNeeded(scenario, run, reports)
-            ? RecoveryWindow.FindOwn(scenario, run, reports)
-                ?? RecoveryWindow.Simulate(scenario, reports[^1], change => Execute(change, cancellation))
-            : null;
+        if (!RecoveryWindow.IsNeeded(scenario, run, reports))
+        {
+            return null;
+        }
+
+        if (RecoveryWindow.FindOwn(scenario, run, reports) is { } own)
+        {
+            return own;
+        }
+
+        var window = RecoveryWindow.Simulate(scenario, change => Execute(change, cancellation));
+        return window.AddOtherFaults(scenario, reports, window.Onset, window.Rotation);
     }
 
     /// <summary>Gives a world the faults behind the mean delay.</summary>

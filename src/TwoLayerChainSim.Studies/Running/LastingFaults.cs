@@ -24,23 +24,18 @@ internal static class LastingFaults
     public static bool AreNoticed(ResolvedScenario scenario) =>
         List(scenario).Any(fault => fault.IsOutage || scenario.ConsensusKey is not null);
 
-    /// <summary>Returns whether a fault belongs to the long operation that continues a run.</summary>
-    /// <remarks>Any other fault does so if it is on when the run ends, and is at least half as long.</remarks>
-    /// <param name="last">The last episode of that run.</param>
-    public static bool Stays(ResolvedScenario scenario, FaultSpec fault, EpisodeReport last) =>
-        List(scenario).Contains(fault)
-        || (fault.MayBeOn(last.Episode, last.EndedAt, last.EndedAt)
-            && fault.LastEpisode - fault.FirstEpisode + 1 >= last.Episode / 2.0
-            && (fault.Window.End - fault.Window.Start).TotalSeconds >= last.EndedAt.TotalSeconds / 2);
+    /// <summary>Lists the faults of sites that end. Their cost comes once, and so is in no long operation.</summary>
+    public static IEnumerable<FaultSpec> ListPassing(ResolvedScenario scenario) =>
+        scenario.Settings.World.Faults.Faults
+            .Where(fault => fault.Ends && fault.HitsSites(scenario.Settings.World.MecNodes));
 
-    /// <summary>Returns the faults of the long operation alone, which all begin with an episode.</summary>
-    /// <param name="last">The last episode of the user's run.</param>
-    public static FaultPlan Settle(ResolvedScenario scenario, EpisodeReport last)
+    /// <summary>Returns the lasting faults alone, which all begin with an episode.</summary>
+    public static FaultPlan Settle(ResolvedScenario scenario)
     {
         return new(ImmutableArray.CreateRange(scenario.Settings.World.Faults.Faults, SettleOne));
 
         // A fault keeps its place in the list, which names its random streams.
-        FaultSpec SettleOne(FaultSpec fault) => Stays(scenario, fault, last)
+        FaultSpec SettleOne(FaultSpec fault) => List(scenario).Contains(fault)
             ? MakeLasting(fault, beginsAtOnce: fault.FirstEpisode == 1 && fault.Window.Start == SimTime.Zero)
             : fault with { LastEpisode = 0 };
     }

@@ -14,6 +14,8 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
     /// <summary>The episodes after the onset in which a chain works off its queue of transactions.</summary>
     private const int BacklogEpisodes = 2;
 
+    private static readonly Metric GlobalChain = MetricCatalog.Find("delay_gmuc");
+
     private Measurement[]? _means;
     private Recovery? _recovery;
 
@@ -104,8 +106,7 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
     private EndedRun MeasureLongerRun(RunFactory factory, Action<double> addProgress, CancellationToken cancellation)
     {
         SchemeRun Create(RunChange change) => factory.Create(planned.Key.Replication, change: change);
-        var window = RecoveryWindow.Simulate(
-            Scenario, asked[^1], change => EndedRun.Execute(Create(change), cancellation));
+        var window = RecoveryWindow.Simulate(Scenario, change => EndedRun.Execute(Create(change), cancellation));
         var warmUp = Math.Max(window.Onset, planned.WarmUpEpisodes);
 
         // The mean is about as precise as one of the user's own episodes.
@@ -116,7 +117,7 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
         var timed = window.Rotation * Rounding.Up((double)least / window.Rotation);
         warmUp = hasTransactions ? timed / LastingFaults.TimedPerWarmUp : warmUp;
 
-        var run = Create(new(warmUp + timed, window.Apply));
+        var run = Create(new(warmUp + timed, window.AddOtherFaults(Scenario, asked, warmUp, timed).Apply));
         var workPerEpisode = EstimateWork(planned) / (run.Episodes * run.Tasks.Count);
         run.EpisodeCompleted += _ => addProgress(workPerEpisode);
         var longer = EndedRun.Execute(run, cancellation);
@@ -124,29 +125,32 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
         return longer;
     }
 
-    /// <summary>Counts each episode with the faults of the long operation, and no others, with the mean time.</summary>
+    /// <summary>Counts each episode that has all lasting faults with the mean time, if leaders take turns.</summary>
+    /// <remarks>The episodes of a lasting leader are typical, and a training pays for an election in them.</remarks>
     private IEnumerable<Measurement> MeasureTimesToTargets()
     {
-        // The episodes of a lasting leader are typical, and a training that meets its replacement pays for it.
-        if (!Scenario.RotatesLeaders)
+        // The mean stands for no episode if another fault comes or goes.
+        FaultSpec[] lasting = [.. LastingFaults.List(Scenario)];
+        var isUneven = LastingFaults.ListPassing(Scenario).Any(fault => asked.Any(report => MayHit(fault, report)))
+            || Scenario.Settings.World.Faults.Faults.Except(lasting)
+                .Any(fault => asked.DistinctBy(report => RecoveryWindow.IsOn(fault, report)).Count() > 1);
+        if (isUneven || !Scenario.RotatesLeaders)
         {
             return [];
         }
 
-        var faults = Scenario.Settings.World.Faults.Faults
-            .ToLookup(fault => LastingFaults.Stays(Scenario, fault, asked[^1]));
         var delays = _means!.Where(mean => mean.Metric == Metrics.Delay)
             .ToDictionary(mean => mean.Task, mean => mean.Value);
         return AccuracyTarget.Measure(asked, Scenario, GetSeconds);
 
         double GetSeconds(EpisodeReport report)
         {
-            bool IsOn(FaultSpec fault) =>
-                fault.MayBeOn(report.Episode, report.EndedAt - report.Delay.Total, report.EndedAt);
-
-            var isTypical = faults[true].All(IsOn) && !faults[false].Any(IsOn);
+            var isTypical = lasting.All(fault => MayHit(fault, report));
             return (isTypical ? delays.GetValueOrDefault($"{report.Task}") : null) ?? report.Delay.Total.TotalSeconds;
         }
+
+        static bool MayHit(FaultSpec fault, EpisodeReport report) =>
+            fault.MayBeOn(report.Episode, report.EndedAt - report.Delay.Total, report.EndedAt);
     }
 
     private void Measure(SchemeRun run, List<EpisodeReport> reports, int onset, int timed, bool isOwn)
@@ -161,11 +165,14 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
                 : [],
         ];
 
-        // In a rotation, the timeouts of the onset recur.
-        var delays = _means.Where(mean => mean.Metric == Metrics.Delay && mean.Task.Length > 0);
-        var oneOff = Scenario.RotatesLeaders ? 0 : delays.Max(mean => reports
+        // In a rotation, the timeouts of the onset recur. The other stages may differ because of other faults.
+        var oneOff = Scenario.RotatesLeaders ? 0 : ListMeans(GlobalChain).Max(mean => reports
             .Where(report => onset - report.Episode is 0 or 1 && $"{report.Task}" == mean.Task)
-            .Max(report => (double?)report.Delay.Total.TotalSeconds) - mean.Value);
-        _recovery = new(timed, isOwn, delays.Max(mean => mean.Value) ?? 0, Math.Max(0, oneOff ?? 0));
+            .Max(report => (double?)report.Delay.GlobalChain.TotalSeconds) - mean.Value);
+        _recovery = new(
+            timed, isOwn, ListMeans(Metrics.Delay).Max(mean => mean.Value) ?? 0, Math.Max(0, oneOff ?? 0));
+
+        IEnumerable<Measurement> ListMeans(Metric metric) =>
+            _means.Where(mean => mean.Metric == metric && mean.Task.Length > 0);
     }
 }

@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Engine.Numerics;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
 namespace TwoLayerChainSim.Studies.Running;
@@ -18,21 +19,47 @@ internal sealed record RecoveryWindow(FaultPlan Faults, int Onset, int Rotation)
     public static RecoveryWindow? FindOwn(
         ResolvedScenario scenario, SchemeRun run, List<EpisodeReport> reports, int warmUpEpisodes = 0)
     {
-        var isSettled = scenario.Settings.World.Faults.Faults.All(
-            fault => LastingFaults.Stays(scenario, fault, reports[^1]) == FindOnset(fault, reports).HasValue);
+        var isSettled = LastingFaults.List(scenario).All(fault => FindOnset(fault, reports) is not null)
+            && LastingFaults.ListPassing(scenario).All(fault => FindOnset(fault, reports) is null);
         var window = isSettled ? Examine(scenario, run, reports) : null;
         return window?.CountTimed(scenario, warmUpEpisodes) > 0 ? window : null;
     }
 
-    /// <summary>Runs the faults of the long operation alone, up to their onset.</summary>
-    /// <param name="last">The last episode of the user's run.</param>
-    public static RecoveryWindow Simulate(
-        ResolvedScenario scenario, EpisodeReport last, Func<RunChange, EndedRun> execute)
+    /// <summary>Runs the lasting faults alone, up to their onset.</summary>
+    public static RecoveryWindow Simulate(ResolvedScenario scenario, Func<RunChange, EndedRun> execute)
     {
-        var faults = LastingFaults.Settle(scenario, last);
-        var lastOnset = faults.Faults.Where(fault => !fault.IsNothing).Max(fault => fault.FirstEpisode);
+        var faults = LastingFaults.Settle(scenario);
+        var lastOnset = faults.ListLasting(scenario.Settings.World.MecNodes).Max(fault => fault.FirstEpisode);
         var (run, reports, _) = execute(new(lastOnset, world => world with { Faults = faults }));
         return Examine(scenario, run, reports);
+    }
+
+    /// <summary>Returns whether a fault was on when an episode began.</summary>
+    public static bool IsOn(FaultSpec fault, EpisodeReport report) =>
+        fault.MayBeOn(report.Episode, report.EndedAt - report.Delay.Total, report.EndedAt - report.Delay.Total);
+
+    /// <summary>Adds the faults that hit no sites, in the same share of the episodes as in the user's run.</summary>
+    /// <remarks>A longer rotation would otherwise dilute them, and so favour its protocol.</remarks>
+    /// <param name="asked">The episodes of that run.</param>
+    public RecoveryWindow AddOtherFaults(
+        ResolvedScenario scenario, IReadOnlyList<EpisodeReport> asked, int warmUp, int timed)
+    {
+        var (world, episodes) = (scenario.Settings.World, scenario.Settings.Episodes);
+        var skipped = Math.Min(Onset, episodes - 1);
+        return this with { Faults = new([.. world.Faults.Faults.Zip(Faults.Faults, Stretch)]) };
+
+        int Scale(int episode) => warmUp + Rounding.Nearest((double)timed * (episode - skipped) / (episodes - skipped));
+
+        FaultSpec Stretch(FaultSpec typed, FaultSpec settled)
+        {
+            int[] hit = [.. from one in asked where one.Episode > skipped && IsOn(typed, one) select one.Episode];
+            return hit.Length == 0 || typed.HitsSites(world.MecNodes) ? settled : typed with
+            {
+                Window = FaultWindow.Always,
+                FirstEpisode = hit.Min() == skipped + 1 ? 1 : Scale(hit.Min() - 1) + 1,
+                LastEpisode = hit.Max() >= episodes ? FaultSpec.MaxEpisode : Scale(hit.Max()),
+            };
+        }
     }
 
     /// <summary>Counts the user's last episodes that make whole rotations after the onset.</summary>
@@ -45,7 +72,7 @@ internal sealed record RecoveryWindow(FaultPlan Faults, int Onset, int Rotation)
     {
         var (world, last) = (run.World, reports[^1]);
         var faults = world.Options.Faults;
-        var onset = faults.Faults.Max(fault => FindOnset(fault, reports)) ?? last.Episode;
+        var onset = faults.ListLasting(world.Options.MecNodes).Max(fault => FindOnset(fault, reports)) ?? last.Episode;
 
         // No leaders take turns in a chain that has stopped.
         var rotation = last.Counts.Aggregated == 0
@@ -57,6 +84,6 @@ internal sealed record RecoveryWindow(FaultPlan Faults, int Onset, int Rotation)
 
     /// <remarks>A fault that begins after an episode's vote delays the next one.</remarks>
     private static int? FindOnset(FaultSpec fault, List<EpisodeReport> reports) => reports
-        .Find(report => !fault.IsNothing && report.Episode >= fault.FirstEpisode && report.EndedAt > fault.Window.Start)
+        .Find(report => report.Episode >= fault.FirstEpisode && report.EndedAt > fault.Window.Start)
         ?.Episode + (fault.Window.Start > SimTime.Zero ? 1 : 0);
 }

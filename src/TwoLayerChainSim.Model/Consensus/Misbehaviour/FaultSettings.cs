@@ -109,6 +109,10 @@ public sealed record FaultSpec
     public bool MayBeOn(int episode, SimTime first, SimTime last) =>
         !IsNothing && episode >= FirstEpisode && episode <= LastEpisode && Window.Start <= last && Window.End > first;
 
+    /// <summary>Returns whether the fault can keep certain sites from their part in the global chain.</summary>
+    internal bool HitsSites(int sites) =>
+        !IsNothing && On != FaultTarget.Leaders && Layers.HasFlag(ChainLayers.Global) && CountFaultySites(sites) > 0;
+
     /// <summary>Returns an upper bound on the number of sites that the fault keeps from leading their chain.</summary>
     internal int CountFaultySites(int sites)
     {
@@ -238,8 +242,5 @@ public sealed record FaultPlan(ImmutableArray<FaultSpec> Faults)
 
     /// <summary>Lists the faults that keep some of the sites from leading for good.</summary>
     internal IEnumerable<FaultSpec> ListLasting(int sites) =>
-        from fault in Faults
-        where fault is { IsNothing: false, Ends: false, On: not FaultTarget.Leaders }
-        where fault.Layers.HasFlag(ChainLayers.Global) && fault.CountFaultySites(sites) > 0
-        select fault;
+        Faults.Where(fault => !fault.Ends && fault.HitsSites(sites));
 }

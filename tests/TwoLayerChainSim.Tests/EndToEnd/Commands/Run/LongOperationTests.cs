@@ -83,6 +83,7 @@ public class LongOperationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Theory]
     [InlineData("pbft", "stop:~24~h")]
+    [InlineData("ibft", "stop:~10~min")]
     [InlineData("ibft", "to-episode:~8")]
     public void A_fault_that_outlasts_the_run_stays_in_the_mean(string protocol, string end)
     {
@@ -91,6 +92,31 @@ public class LongOperationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
         Assert.Equal(Measure(Slow), Measure($"{Slow},{end}"));
     }
+
+    [Fact]
+    public void A_slowdown_that_ends_does_not_reward_the_slower_design()
+    {
+        var reply = Ask($"compare --sites 8 --devices 40 --replications 1 {Untrained} --designs flchain,two-layer "
+            + $"--set faults=[{{kind:~mec-down,nodes:~[3]}},{{{Slow},stop:~30~s}}]");
+
+        double Measure(string design) => reply.Measure("delay", ("scheme", design));
+        Assert.InRange(Measure("two-layer") / Measure("flchain"), 1, 1.2);
+    }
+
+    [Fact]
+    public void Outages_that_never_overlap_stop_no_chain()
+    {
+        var run = Ask($"run --sites 7 --devices 28 {Timed} "
+            + "--set faults=[{kind:~mec-down,nodes:~[1,2],stop:~10~min},{kind:~mec-down,nodes:~[3],start:~1~h}]");
+
+        Assert.DoesNotContain("stopped", run.Text);
+        Assert.Contains("They leave out the faults of sites that end.", run.Text);
+    }
+
+    [Fact]
+    public void A_later_slowdown_does_not_hide_the_election() => Assert.Matches(
+        @"Replacing the leader took 3\.\d+ s more",
+        Ask($"run --sites 8 --devices 40 --crashed 1 {Timed} --set faults=[{{{Slow},from-episode:~5}}]").Text);
 
     [Fact]
     public void The_further_run_trains_if_the_exclusions_depend_on_it()
