@@ -109,7 +109,7 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
         var window = RecoveryWindow.Simulate(Scenario, change => EndedRun.Execute(Create(change), cancellation));
         var warmUp = Math.Max(window.Onset, planned.WarmUpEpisodes);
 
-        // The mean is about as precise as one of the user's own episodes.
+        // With fewer episodes than the user's, the mean would be less precise than asked.
         var least = Scenario.Settings.Episodes - planned.WarmUpEpisodes;
 
         // The latency of transactions is measured after the warm-up of the sites, which must therefore cover the onset.

@@ -1,5 +1,4 @@
 using TwoLayerChainSim.Engine.Numerics;
-using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.World.Traces;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Studies.Grids.Forecasts;
