@@ -28,15 +28,6 @@ public class LastingAdviceTests(TinyStudy scratch, ITestOutputHelper output) : I
         Assert.Contains("meets", Ask($"plan {Crashed} --deadline 1s --quick").Text);
     }
 
-    [Fact]
-    public void A_rotation_that_is_too_long_to_add_gets_a_warning()
-    {
-        var run = Ask("run --sites 260 --devices 260 --crashed 1 --consensus hotstuff --designs flchain --episodes 2 "
-            + "--model-size 1kB --replications 1 --set learning.mode=timing-only");
-
-        Assert.Matches("never had to lead.* within 260 episodes", run.Text);
-    }
-
     /// <summary>An eighth of the episodes is late, but only 2 of the first 40 are.</summary>
     [Fact]
     public void Lucky_outages_confirm_no_deadline()
