@@ -68,13 +68,8 @@ internal static class TrainingRuns
     }
 
     /// <summary>Executes a run and returns the report of each episode.</summary>
-    public static EpisodeReport[] RunEpisodes(this SchemeRun run)
-    {
-        var reports = new List<EpisodeReport>();
-        run.EpisodeCompleted += reports.Add;
-        run.Execute(CancellationToken.None);
-        return [.. reports];
-    }
+    public static EpisodeReport[] RunEpisodes(this SchemeRun run) =>
+        [.. EndedRun.Execute(run, CancellationToken.None).Reports];
 
     /// <summary>Returns a metric of the last episode of each replication.</summary>
     public static double[] GetFinalValues(this EpisodeReport[][] runs, Func<EpisodeReport, double?> metric) =>

@@ -267,10 +267,9 @@ internal sealed class RunBatch
     /// <summary>Measures the setup before the first episode. Returns nothing if one of its ledgers failed.</summary>
     private IEnumerable<Measurement> MeasureSetUp(Topology topology, PlannedRun planned, CancellationToken cancellation)
     {
-        var reports = new List<EpisodeReport>();
         var run = _factories[planned.Scenario].CreateSetUp(planned.Key.Replication, topology);
-        run.EpisodeCompleted += reports.Add;
-        return run.Execute(cancellation).All(ledger => ledger.Problem is null)
+        var (_, reports, ledgers) = EndedRun.Execute(run, cancellation);
+        return ledgers.All(ledger => ledger.Problem is null)
             ? TaskMetrics.AddTotals(
                 run, [.. reports.SelectMany(report => Measurement.CollectForTask(Metrics.SetUp, report))])
             : [];

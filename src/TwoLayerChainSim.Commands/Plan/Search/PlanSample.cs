@@ -124,10 +124,8 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
         RunKey key, SchemeRun run, ImmutableArray<Metric<LoadReport>> asked, bool isLengthened,
         CancellationToken cancellation)
     {
-        var reports = new List<EpisodeReport>();
         run.ReportsExtraEpisodes = isLengthened && run.Tasks.Count == 1;
-        run.EpisodeCompleted += reports.Add;
-        var ledgers = run.Execute(cancellation);
+        var (_, reports, ledgers) = EndedRun.Execute(run, cancellation);
         var lastEpisodes = reports.Where(report => report.Episode == run.Episodes);
         var accuracy = new[] { Metrics.Accuracy, Metrics.BalancedAccuracy, Metrics.BackdoorSuccess }
             .Select(metric => new Measurement(metric, lastEpisodes.Average(metric.Of)))
