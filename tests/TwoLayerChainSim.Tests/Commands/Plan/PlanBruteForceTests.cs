@@ -243,7 +243,11 @@ public class PlanBruteForceTests(ITestOutputHelper output)
     private static (string Layout, double[] Means, double Quantile) Time(ResolvedScenario row, int singleRuns = 100)
     {
         var load = row.Settings.World.Load;
-        var (episodes, warmUp, replications) = load.Tasks > 1 ? (Episodes, WarmUp, 5) : (1, 0, singleRuns);
+
+        // The election after an outage happens once, so a deadline concerns the episodes after it.
+        var elections = row.Settings.World.Faults.Faults.IsEmpty ? 0 : 1;
+        var (episodes, warmUp, replications) =
+            load.Tasks > 1 ? (Episodes, WarmUp, 5) : (elections + 1, elections, singleRuns);
         var factory = new RunFactory(row.Changed([Flag.Episodes.Set(episodes)]), data: null);
         var reports = new List<EpisodeReport>();
         foreach (var run in Enumerable.Range(10_000, replications).Select(number => factory.Create(number)))
