@@ -13,7 +13,7 @@ internal sealed record PartialStop(
     public static PartialStop? Find(SchemeRun run, IReadOnlyList<EpisodeReport> reports, LearningScore score)
     {
         var chains = ListChains(run);
-        TaskChain[] stalled = [.. chains.Where(chain => chain.Audit.IsStalled)];
+        TaskChain[] stalled = [.. chains.Where(chain => chain.Audit.HasStopped)];
         if (stalled.Length == 0 || chains.Any(chain => chain.Audit.Violation is not null))
         {
             return null;

@@ -103,7 +103,8 @@ internal class Chain(
             return null;
         }
 
-        _audit.NoteVote(mecNodes is null ? null : SiteVote.Count(world, request.Options.Protocol, wiring, members));
+        var vote = mecNodes is null ? null : SiteVote.Count(world, request.Options.Protocol, wiring, members);
+        _audit.NoteVote(vote, faults);
         episode.Observer?.Invoke(new VoteHeld(
             name, request.Layer, [.. members.Select(member => member.Node)], startedAt, outcome.ViewChanges));
         if (Leaders.Record(request.Options, members, outcome) is { } change)
@@ -361,9 +362,7 @@ internal class Chain(
         return null;
     }
 
-    /// <summary>
-    /// Lists updates as submitted entries for the audit, in the order of <see cref="CreateUpdateEntries"/>.
-    /// </summary>
+    /// <summary>Lists updates as entries for the audit, in the order of <see cref="CreateUpdateEntries"/>.</summary>
     public ImmutableArray<RelayedEntry> ListSubmitted(IEnumerable<LocalUpdate> updates) =>
         [
             .. updates.OrderBy(update => update.Device)

@@ -77,7 +77,7 @@ internal sealed record ChainVerdict(string Chain, int Blocks, VerdictKind Kind)
         {
             kind = VerdictKind.Diverged;
         }
-        else if (chain.Audit.IsStalled)
+        else if (chain.Audit.HasStopped)
         {
             kind = chain.Audit.IsOutvoted ? VerdictKind.Outvoted : VerdictKind.NoProgress;
         }

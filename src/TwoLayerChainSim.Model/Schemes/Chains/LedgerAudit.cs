@@ -1,4 +1,6 @@
 using TwoLayerChainSim.Model.Consensus.Committees;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour.Links;
 using TwoLayerChainSim.Model.Schemes.Chains;
 
 namespace TwoLayerChainSim.Model.Schemes;
@@ -9,6 +11,12 @@ namespace TwoLayerChainSim.Model.Schemes;
 /// </summary>
 public sealed class LedgerAudit
 {
+    /// <summary>The faults of the latest decision, each with the number of its victims.</summary>
+    private (FaultSpec Fault, int Victims)[] _faults = [];
+
+    /// <summary>The appended blocks less the failed decisions since those faults last changed.</summary>
+    private int _netBlocks;
+
     /// <summary>The height and reason of the first safety violation; null while there is none.</summary>
     public (long? Height, string Reason)? Violation { get; private set; }
 
@@ -28,6 +36,10 @@ public sealed class LedgerAudit
     /// True if the miners, the last time that they gave up on a block, did so because of repeated forks.
     /// </summary>
     internal bool KeptForking { get; set; }
+
+    /// <summary>True if the ledger is stalled, unless a random loss of messages explains that.</summary>
+    /// <remarks>A chain that decides half of its blocks under the same faults has only lost one by chance.</remarks>
+    internal bool HasStopped => IsStalled && !(_netBlocks >= 0 && _faults.Any(one => IsRandomLoss(one.Fault)));
 
     /// <summary>The decision in which most voting sites were faulty; null if none ever was.</summary>
     internal SiteVote? WorstVote { get; private set; }
@@ -50,6 +62,7 @@ public sealed class LedgerAudit
     {
         LastProgress = now;
         IsStalled = false;
+        _netBlocks++;
         if (problem is not null)
         {
             Violation ??= (height, problem);
@@ -66,6 +79,7 @@ public sealed class LedgerAudit
         Stalls += IsStalled ? 0 : 1;
         EntriesLost += entries;
         IsStalled = true;
+        _netBlocks--;
         IsOutvoted = isOutvoted;
         if (outcome is { Status: ConsensusStatus.Diverged, Reason: var reason })
         {
@@ -73,12 +87,20 @@ public sealed class LedgerAudit
         }
     }
 
-    internal void NoteVote(SiteVote? vote)
+    internal void NoteVote(SiteVote? vote, IEnumerable<FaultScene> applied)
     {
+        (FaultSpec, int)[] faults = [.. applied.Select(scene => (scene.Fault, scene.Replicas.Length))];
+        if (!faults.SequenceEqual(_faults) || vote?.Faulty != LastVote?.Faulty)
+        {
+            (_faults, _netBlocks) = (faults, 0);
+        }
+
         LastVote = vote;
         if (WorstVote is null || vote?.Excess > WorstVote.Excess)
         {
             WorstVote = vote;
         }
     }
+
+    private static bool IsRandomLoss(FaultSpec fault) => fault.Kind == MessageLoss.Entry && fault.Probability < 1;
 }

@@ -20,7 +20,7 @@ internal sealed record SiteVotes(SiteVote Worst, SiteVote? AtStop, bool HasHeld,
         var areDisjoint = shards.SelectMany(sites => sites).CountBy(site => site).All(seats => seats.Value == 1);
         return new SiteVotes(
             worst,
-            AtStop: FindWorst(chains.Where(chain => chain.Audit.IsStalled).Select(chain => chain.Audit.LastVote)),
+            AtStop: FindWorst(chains.Where(chain => chain.Audit.HasStopped).Select(chain => chain.Audit.LastVote)),
             HasHeld: chains.All(chain => chain.Audit is { Stalls: 0, Violation: null }),
             ShardSizes: shards.Length > 1 && areDisjoint ? [.. shards.Select(sites => sites.Count)] : []);
     }
