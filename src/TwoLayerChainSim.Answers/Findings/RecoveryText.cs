@@ -27,12 +27,17 @@ internal static class RecoveryText
         [
             .. from point in timed
                where !point.Run.Scenario.RotatesLeaders && point.Counts.Any(run => run.LeaderChanges is not null)
-               select point.Counts.Average(run => run.Recovery?.OneOffSeconds ?? 0),
+               let cost = point.Counts.Average(run => run.Recovery?.OneOffSeconds ?? 0)
+               where cost > 0
+               select cost,
         ];
         var hasPassing = timed.Any(
             point => LastingFaults.ListPassing(point.Run.Scenario).Any(fault => !point.IsMissedBy(fault)));
+        var hasTimed = timed.Any(point => LastingFaults.ListOthers(point.Run.Scenario)
+            .Any(fault => !fault.Kind.LastsEpisodes && fault.Window != FaultWindow.Always && !point.IsMissedBy(fault)));
         var text = $"Mean times and energies are those of a long operation with the lasting faults{rotations}{source}."
-            + (hasPassing ? " They leave out the faults of sites that end." : "");
+            + (hasPassing ? " They leave out the faults of sites that end." : "")
+            + (hasTimed ? " A timed fault of votes counts only in the episodes that it covers whole." : "");
         if (costs.Length == 0)
         {
             return text;

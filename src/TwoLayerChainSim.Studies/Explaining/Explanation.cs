@@ -109,7 +109,9 @@ internal sealed class Explainer(
             return [];
         }
 
-        var episodes = _recovery?.Onset + _recovery?.Rotation ?? scenario.Settings.Episodes;
+        var episodes = _recovery is null
+            ? scenario.Settings.Episodes
+            : _recovery.Onset + (_recovery.Rotation * _recovery.Phases.Length);
         var (run, reports, _) = Execute(ChangeRun(episodes, world), cancellation, change);
         var steady = HasTotalLoad
             ? run.Load?.SteadyEpisodes ?? []
@@ -253,19 +255,20 @@ internal sealed class Explainer(
     /// <summary>Returns null if the design does not notice the lasting faults, or if they stop it in time.</summary>
     private RecoveryWindow? FindRecovery(CancellationToken cancellation)
     {
-        var (run, reports, _) = Execute(new(scenario.Settings.Episodes, world => world), cancellation);
-        if (!RecoveryWindow.IsNeeded(scenario, run, reports))
+        var own = Execute(new(scenario.Settings.Episodes, world => world), cancellation);
+        if (!RecoveryWindow.IsNeeded(scenario, own))
         {
             return null;
         }
 
-        if (RecoveryWindow.FindOwn(scenario, run, reports) is { } own)
+        if (RecoveryWindow.FindOwn(scenario, own) is { } found)
         {
-            return own;
+            return found;
         }
 
         var window = RecoveryWindow.Simulate(scenario, change => Execute(change, cancellation));
-        return window.AddOtherFaults(scenario, reports, window.Onset, window.Rotation);
+        return window.AddOtherFaults(
+            scenario, own.Reports, phases => (window.Onset, [.. phases.Select(_ => window.Rotation)]));
     }
 
     /// <summary>Gives a world the faults behind the mean delay.</summary>

@@ -17,9 +17,11 @@ internal static class TaskMetrics
             : [];
 
     /// <summary>Measures the episodes, and adds the totals of concurrent tasks.</summary>
+    /// <param name="isIncluded">Selects some of the episodes; null for all.</param>
     public static IEnumerable<Measurement> Collect(
-        SchemeRun run, IReadOnlyList<EpisodeReport> reports, int warmUpEpisodes) =>
-        AddTotals(run, [.. MeasureTasks(run, reports, warmUpEpisodes)]);
+        SchemeRun run, IReadOnlyList<EpisodeReport> reports, int warmUpEpisodes,
+        Func<EpisodeReport, bool>? isIncluded = null) =>
+            AddTotals(run, [.. MeasureTasks(run, reports, warmUpEpisodes, isIncluded ?? (_ => true))]);
 
     /// <summary>Adds the amounts of the whole deployment, which have neither a task nor an episode.</summary>
     /// <remarks>Cooperating shards count as tasks. Tasks that follow each other have no total.</remarks>
@@ -67,9 +69,12 @@ internal static class TaskMetrics
     /// <remarks>Those of amounts are over the reported episodes, so that they agree with devices.csv.</remarks>
     /// <returns>The measurements, with the times of the largest of unequal tasks as the run's.</returns>
     private static IEnumerable<Measurement> MeasureTasks(
-        SchemeRun run, IReadOnlyList<EpisodeReport> reports, int warmUpEpisodes)
+        SchemeRun run, IReadOnlyList<EpisodeReport> reports, int warmUpEpisodes, Func<EpisodeReport, bool> isIncluded)
     {
-        var ofEpisodes = Measurement.Collect(reports, warmUpEpisodes).Concat(MeasureJointStorage(run));
+        IEnumerable<Measurement> Measure(IEnumerable<EpisodeReport> some, int warmUp) =>
+            Measurement.Collect([.. some.Where(isIncluded)], warmUp);
+
+        var ofEpisodes = Measure(reports, warmUpEpisodes).Concat(MeasureJointStorage(run));
         if (run.Load?.TimedEpisodes is not [_, ..] timed)
         {
             return ofEpisodes;
@@ -77,10 +82,9 @@ internal static class TaskMetrics
 
         // Under a load of transactions, only the times of the steady state count. Lasting faults add the energies.
         var hasLastingFaults = run.World.Options.Faults.ListLasting(run.World.Options.MecNodes).Any();
-        var steady = Measurement.Collect(run.Load.SteadyEpisodes)
+        var steady = Measure(run.Load.SteadyEpisodes, warmUp: 0)
             .Where(one => hasLastingFaults ? DependsOnTimeouts(one.Metric) : one.Metric.Unit == "s");
-        var concurrent = Measurement
-            .Collect(run.Tasks.Count > 1 ? [.. timed, .. run.Load.LaterEpisodes] : [], warmUpEpisodes)
+        var concurrent = Measure(run.Tasks.Count > 1 ? [.. timed, .. run.Load.LaterEpisodes] : [], warmUpEpisodes)
             .Where(measurement => !measurement.Metric.IsAdditive);
         Measurement[] all =
         [

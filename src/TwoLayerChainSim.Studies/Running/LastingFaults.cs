@@ -29,6 +29,10 @@ internal static class LastingFaults
         scenario.Settings.World.Faults.Faults
             .Where(fault => fault.Ends && fault.HitsSites(scenario.Settings.World.MecNodes));
 
+    /// <summary>Lists the faults that keep no site from leading, such as slow devices.</summary>
+    public static IEnumerable<FaultSpec> ListOthers(ResolvedScenario scenario) =>
+        scenario.Settings.World.Faults.Faults.Where(fault => !fault.HitsSites(scenario.Settings.World.MecNodes));
+
     /// <summary>Returns the lasting faults alone, which all begin with an episode.</summary>
     public static FaultPlan Settle(ResolvedScenario scenario)
     {

@@ -1,5 +1,3 @@
-using TwoLayerChainSim.Engine.Numerics;
-using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Studies.Grids;
 using TwoLayerChainSim.Studies.Measurements;
 using TwoLayerChainSim.Studies.Storage;
@@ -16,7 +14,10 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
 
     private static readonly Metric GlobalChain = MetricCatalog.Find("delay_gmuc");
 
-    private Measurement[]? _means;
+    /// <summary>The means of each phase of the window; null before they are measured.</summary>
+    private (RecoveryWindow.Episodes Asked, Measurement[] Means)[]? _phases;
+
+    private Measurement[] _means = [];
     private Recovery? _recovery;
 
     private ResolvedScenario Scenario => planned.Scenario;
@@ -37,19 +38,18 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
 
     /// <summary>Takes the times from a run's own episodes, if it has a whole rotation after the onset.</summary>
     /// <returns>Null if the means of all episodes stay.</returns>
-    public static RecoveredTimes? Find(PlannedRun planned, SchemeRun run, List<EpisodeReport> reports)
+    public static RecoveredTimes? Find(PlannedRun planned, EndedRun own)
     {
-        if (IsStress(planned) || !RecoveryWindow.IsNeeded(planned.Scenario, run, reports))
+        if (IsStress(planned) || !RecoveryWindow.IsNeeded(planned.Scenario, own))
         {
             return null;
         }
 
-        var hasTransactions = run.Load is { Transactions: not null };
-        var times = new RecoveredTimes(planned, [.. reports], hasTransactions);
-        var (scenario, warmUp) = (planned.Scenario, planned.WarmUpEpisodes);
-        if (!hasTransactions && RecoveryWindow.FindOwn(scenario, run, reports, warmUp) is { } own)
+        var hasTransactions = own.Run.Load is { Transactions: not null };
+        var times = new RecoveredTimes(planned, [.. own.Reports], hasTransactions);
+        if (!hasTransactions && RecoveryWindow.FindOwn(planned.Scenario, own, planned.WarmUpEpisodes) is { } window)
         {
-            times.Measure(run, reports, own.Onset, own.CountTimed(scenario, warmUp), isOwn: true);
+            times.Measure(own, window, isOwn: true);
         }
 
         return times;
@@ -60,16 +60,13 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
     public ReplicationResult Apply(
         ReplicationResult result, RunFactory factory, Action<double> addProgress, CancellationToken cancellation)
     {
-        if (_means is null)
+        if (_phases is null && MeasureLongerRun(ChooseFactory(factory), addProgress, cancellation)
+            is { HasStopped: true } longer)
         {
-            var (run, reports, ledgers) = MeasureLongerRun(ChooseFactory(factory), addProgress, cancellation);
-            if (PointStatuses.HasStopped(ledgers, run.World.Outages.Report))
-            {
-                return result with { Activity = AddStop(result.Activity!, run, reports) };
-            }
+            return result with { Activity = AddStop(result.Activity!, longer.Run, longer.Reports) };
         }
 
-        var means = _means!.Concat(MeasureTimesToTargets()).ToDictionary(mean => (mean.Metric.Name, mean.Task));
+        var means = _means.Concat(MeasureTimesToTargets()).ToDictionary(mean => (mean.Metric.Name, mean.Task));
         Measurement Replace(Measurement one) =>
             one.Episode is null ? means.GetValueOrDefault((one.Metric.Name, one.Task), one) : one;
         return result.WithMeasurements([.. result.Measurements.Select(Replace)]) with
@@ -107,72 +104,84 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
     {
         SchemeRun Create(RunChange change) => factory.Create(planned.Key.Replication, change: change);
         var window = RecoveryWindow.Simulate(Scenario, change => EndedRun.Execute(Create(change), cancellation));
-        var warmUp = Math.Max(window.Onset, planned.WarmUpEpisodes);
-
-        // With fewer episodes than the user's, the mean would be less precise than asked.
-        var least = Scenario.Settings.Episodes - planned.WarmUpEpisodes;
-
-        // The latency of transactions is measured after the warm-up of the sites, which must therefore cover the onset.
-        least = Math.Max(least, hasTransactions ? LastingFaults.TimedPerWarmUp * (warmUp + BacklogEpisodes) : 1);
-        var timed = window.Rotation * Rounding.Up((double)least / window.Rotation);
-        warmUp = hasTransactions ? timed / LastingFaults.TimedPerWarmUp : warmUp;
-
-        var run = Create(new(warmUp + timed, window.AddOtherFaults(Scenario, asked, warmUp, timed).Apply));
+        window = window.AddOtherFaults(Scenario, asked.Where(one => one.Episode > planned.WarmUpEpisodes), Schedule);
+        var run = Create(new(window.LastEpisode, window.Apply));
         var workPerEpisode = EstimateWork(planned) / (run.Episodes * run.Tasks.Count);
         run.EpisodeCompleted += _ => addProgress(workPerEpisode);
         var longer = EndedRun.Execute(run, cancellation);
-        Measure(run, longer.Reports, window.Onset, timed, isOwn: false);
+        Measure(longer, window, isOwn: false);
         return longer;
+
+        (int WarmUp, int[] Timed) Schedule(int[] phases)
+        {
+            var warmUp = Math.Max(window.Onset, planned.WarmUpEpisodes);
+            if (!hasTransactions)
+            {
+                // With fewer episodes than the user's, the mean would be less precise than asked.
+                return (warmUp, [.. phases.Select(window.RoundUp)]);
+            }
+
+            // The latency is one mean over the time after the warm-up of the sites, which must cover the onset.
+            var least = LastingFaults.TimedPerWarmUp * (warmUp + BacklogEpisodes);
+            var timed = window.Scale(phases, Math.Max(least, phases.Sum()));
+            return (timed.Sum() / LastingFaults.TimedPerWarmUp, timed);
+        }
     }
 
-    /// <summary>Counts each episode that has all lasting faults with the mean time, if leaders take turns.</summary>
-    /// <remarks>The episodes of a lasting leader are typical, and a training pays for an election in them.</remarks>
+    /// <summary>Counts each episode that has all lasting faults with the mean time of its phase.</summary>
     private IEnumerable<Measurement> MeasureTimesToTargets()
     {
-        // The mean stands for no episode if another fault comes or goes.
-        FaultSpec[] lasting = [.. LastingFaults.List(Scenario)];
-        var isUneven = LastingFaults.ListPassing(Scenario).Any(fault => asked.Any(report => MayHit(fault, report)))
-            || Scenario.Settings.World.Faults.Faults.Except(lasting)
-                .Any(fault => asked.DistinctBy(report => RecoveryWindow.IsOn(fault, report)).Count() > 1);
-        if (isUneven || !Scenario.RotatesLeaders)
-        {
-            return [];
-        }
-
-        var delays = _means!.Where(mean => mean.Metric == Metrics.Delay)
-            .ToDictionary(mean => mean.Task, mean => mean.Value);
         return AccuracyTarget.Measure(asked, Scenario, GetSeconds);
 
-        double GetSeconds(EpisodeReport report)
-        {
-            var isTypical = lasting.All(fault => MayHit(fault, report));
-            return (isTypical ? delays.GetValueOrDefault($"{report.Task}") : null) ?? report.Delay.Total.TotalSeconds;
-        }
+        double GetSeconds(EpisodeReport report) =>
+            (IsTypical(report) ? FindMean(report) : null) ?? report.Delay.Total.TotalSeconds;
 
-        static bool MayHit(FaultSpec fault, EpisodeReport report) =>
-            fault.MayBeOn(report.Episode, report.EndedAt - report.Delay.Total, report.EndedAt);
+        // No mean stands for an episode with a fault that the long operation leaves out.
+        bool IsTypical(EpisodeReport report) =>
+            LastingFaults.List(Scenario).All(fault => RecoveryWindow.Touches(fault, report))
+            && !LastingFaults.ListPassing(Scenario).Any(fault => RecoveryWindow.Touches(fault, report))
+            && LastingFaults.ListOthers(Scenario).All(fault => fault.Kind.LastsEpisodes
+                || RecoveryWindow.Touches(fault, report) == RecoveryWindow.Covers(fault, report));
+
+        double? FindMean(EpisodeReport report) => _phases!
+            .FirstOrDefault(phase => report.Episode <= phase.Asked.Last, _phases![^1]).Means
+            .FirstOrDefault(mean => mean.Metric == Metrics.Delay && mean.Task == $"{report.Task}").Value;
     }
 
-    private void Measure(SchemeRun run, List<EpisodeReport> reports, int onset, int timed, bool isOwn)
+    private void Measure(EndedRun ended, RecoveryWindow window, bool isOwn)
     {
-        _means =
+        var (run, reports, _) = ended;
+        _phases = [.. window.Phases.Select(phase => (phase.Asked, MeasurePhase(phase.Timed)))];
+
+        // A phase weighs as much as in the user's run. A longer rotation would otherwise dilute its faults.
+        var weighted =
+            from phase in _phases
+            from mean in phase.Means
+            group (mean.Value, Weight: phase.Asked.Count) by (mean.Metric, mean.Task) into parts
+            let total = (double)parts.Sum(part => part.Value is null ? 0 : part.Weight)
+            let value = total == 0 ? null : parts.Sum(part => part.Value * (part.Weight / total))
+            select new Measurement(parts.Key.Metric, value, Task: parts.Key.Task);
+        var latencies = hasTransactions ? Measurement.Collect(LoadMetrics.All, run.Load!) : [];
+        _means = [.. weighted, .. latencies.Where(one => one.Metric.Unit == "s")];
+
+        // In a rotation, the timeouts of the onset recur.
+        var oneOff = Scenario.RotatesLeaders ? 0 : Select(_phases[0].Means, GlobalChain).Max(mean => reports
+            .Where(report => window.Onset - report.Episode is 0 or 1 && $"{report.Task}" == mean.Task)
+            .Max(report => (double?)report.Delay.GlobalChain.TotalSeconds) - mean.Value);
+        var seconds = Select(_means, Metrics.Delay).Max(mean => mean.Value) ?? 0;
+        _recovery = new(window.LastEpisode - window.WarmUp, isOwn, seconds, Math.Max(0, oneOff ?? 0));
+
+        // The last phase includes the further episodes of a fast task.
+        Measurement[] MeasurePhase(RecoveryWindow.Episodes timed) =>
         [
-            .. TaskMetrics.Collect(run, reports, warmUpEpisodes: reports.Max(report => report.Episode) - timed)
+            .. TaskMetrics.Collect(run, reports, window.WarmUp, report =>
+                    (report.Episode > timed.After || timed.After == window.WarmUp)
+                    && (report.Episode <= timed.Last || timed.Last == window.LastEpisode))
                 .Where(one => one is { Episode: null, Metric: Metric<EpisodeReport> { HasMean: true } })
                 .Where(one => TaskMetrics.DependsOnTimeouts(one.Metric)),
-            .. hasTransactions
-                ? Measurement.Collect(LoadMetrics.All, run.Load!).Where(one => one.Metric.Unit == "s")
-                : [],
         ];
 
-        // In a rotation, the timeouts of the onset recur. The other stages may differ because of other faults.
-        var oneOff = Scenario.RotatesLeaders ? 0 : ListMeans(GlobalChain).Max(mean => reports
-            .Where(report => onset - report.Episode is 0 or 1 && $"{report.Task}" == mean.Task)
-            .Max(report => (double?)report.Delay.GlobalChain.TotalSeconds) - mean.Value);
-        _recovery = new(
-            timed, isOwn, ListMeans(Metrics.Delay).Max(mean => mean.Value) ?? 0, Math.Max(0, oneOff ?? 0));
-
-        IEnumerable<Measurement> ListMeans(Metric metric) =>
-            _means.Where(mean => mean.Metric == metric && mean.Task.Length > 0);
+        static IEnumerable<Measurement> Select(Measurement[] means, Metric metric) =>
+            means.Where(mean => mean.Metric == metric && mean.Task.Length > 0);
     }
 }

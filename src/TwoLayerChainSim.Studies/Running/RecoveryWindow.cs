@@ -1,3 +1,4 @@
+using MathNet.Numerics;
 using TwoLayerChainSim.Engine.Numerics;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
@@ -9,81 +10,139 @@ namespace TwoLayerChainSim.Studies.Running;
 /// <param name="Rotation">The number of episodes after which the delays recur.</param>
 internal sealed record RecoveryWindow(FaultPlan Faults, int Onset, int Rotation)
 {
+    /// <summary>The parts of the window, in order. A new one begins when another fault comes or goes.</summary>
+    public ImmutableArray<Phase> Phases { get; private init; } = [];
+
+    /// <summary>The episodes before the first timed one.</summary>
+    public int WarmUp => Phases[0].Timed.After;
+
+    public int LastEpisode => Phases[^1].Timed.Last;
+
     /// <summary>Returns whether a run has lasting faults that its design can notice, and has not stopped.</summary>
     /// <remarks>A total load has its own steady state.</remarks>
-    public static bool IsNeeded(ResolvedScenario scenario, SchemeRun run, List<EpisodeReport> reports) =>
-        run.World.Options is { Transactions.Total: 0, Faults.Faults.IsEmpty: false }
-        && LastingFaults.AreNoticed(scenario) && reports[^1].Counts.Aggregated > 0;
+    public static bool IsNeeded(ResolvedScenario scenario, EndedRun own) =>
+        own.Run.World.Options is { Transactions.Total: 0, Faults.Faults.IsEmpty: false }
+        && LastingFaults.AreNoticed(scenario) && !IsAtStandstill(own);
 
     /// <summary>Examines the user's run; null unless it has a whole rotation of the long operation.</summary>
-    public static RecoveryWindow? FindOwn(
-        ResolvedScenario scenario, SchemeRun run, List<EpisodeReport> reports, int warmUpEpisodes = 0)
+    public static RecoveryWindow? FindOwn(ResolvedScenario scenario, EndedRun own, int warmUpEpisodes = 0)
     {
+        var (reports, episodes) = (own.Reports, scenario.Settings.Episodes);
         var isSettled = LastingFaults.List(scenario).All(fault => FindOnset(fault, reports) is not null)
-            && LastingFaults.ListPassing(scenario).All(fault => FindOnset(fault, reports) is null);
-        var window = isSettled ? Examine(scenario, run, reports) : null;
-        return window?.CountTimed(scenario, warmUpEpisodes) > 0 ? window : null;
+            && LastingFaults.ListPassing(scenario).All(fault => FindOnset(fault, reports) is null)
+            && LastingFaults.ListOthers(scenario).All(
+                fault => reports.All(one => Covers(fault, one)) || !reports.Any(one => Touches(fault, one)));
+        if (!isSettled)
+        {
+            return null;
+        }
+
+        var window = Examine(scenario, own);
+        var timed = (episodes - Math.Max(window.Onset, warmUpEpisodes)) / window.Rotation * window.Rotation;
+        var phase = new Phase(Asked: new(warmUpEpisodes, episodes), Timed: new(episodes - timed, episodes));
+        return timed > 0 ? window with { Phases = [phase] } : null;
     }
 
-    /// <summary>Runs the lasting faults alone, up to their onset.</summary>
+    /// <summary>Runs the lasting faults alone, up to their onset. The window has no phases yet.</summary>
     public static RecoveryWindow Simulate(ResolvedScenario scenario, Func<RunChange, EndedRun> execute)
     {
         var faults = LastingFaults.Settle(scenario);
         var lastOnset = faults.ListLasting(scenario.Settings.World.MecNodes).Max(fault => fault.FirstEpisode);
-        var (run, reports, _) = execute(new(lastOnset, world => world with { Faults = faults }));
-        return Examine(scenario, run, reports);
+        return Examine(scenario, execute(new(lastOnset, world => world with { Faults = faults })));
     }
 
-    /// <summary>Returns whether a fault was on when an episode began.</summary>
-    public static bool IsOn(FaultSpec fault, EpisodeReport report) =>
-        fault.MayBeOn(report.Episode, report.EndedAt - report.Delay.Total, report.EndedAt - report.Delay.Total);
-
-    /// <summary>Adds the faults that hit no sites, in the same share of the episodes as in the user's run.</summary>
-    /// <remarks>A longer rotation would otherwise dilute them, and so favour its protocol.</remarks>
-    /// <param name="asked">The episodes of that run.</param>
-    public RecoveryWindow AddOtherFaults(
-        ResolvedScenario scenario, IReadOnlyList<EpisodeReport> asked, int warmUp, int timed)
+    /// <summary>Returns whether a fault acts on a whole episode.</summary>
+    public static bool Covers(FaultSpec fault, EpisodeReport report)
     {
-        var (world, episodes) = (scenario.Settings.World, scenario.Settings.Episodes);
-        var skipped = Math.Min(Onset, episodes - 1);
-        return this with { Faults = new([.. world.Faults.Faults.Zip(Faults.Faults, Stretch)]) };
+        var start = report.EndedAt - report.Delay.Total;
+        return fault.MayBeOn(report.Episode, start, start)
+            && (fault.Kind.LastsEpisodes || fault.Window.End >= report.EndedAt);
+    }
 
-        int Scale(int episode) => warmUp + Rounding.Nearest((double)timed * (episode - skipped) / (episodes - skipped));
+    /// <summary>Returns whether a fault may act on any part of an episode.</summary>
+    public static bool Touches(FaultSpec fault, EpisodeReport report) =>
+        fault.MayBeOn(report.Episode, report.EndedAt - report.Delay.Total, report.EndedAt);
 
-        FaultSpec Stretch(FaultSpec typed, FaultSpec settled)
-        {
-            int[] hit = [.. from one in asked where one.Episode > skipped && IsOn(typed, one) select one.Episode];
-            return hit.Length == 0 || typed.HitsSites(world.MecNodes) ? settled : typed with
+    /// <summary>Adds the faults that hit no sites. Each phase of the user's run gets whole rotations.</summary>
+    /// <param name="asked">The episodes of that run after its warm-up.</param>
+    /// <param name="schedule">Returns the warm-up, and the timed episodes for phases of the given lengths.</param>
+    public RecoveryWindow AddOtherFaults(
+        ResolvedScenario scenario, IEnumerable<EpisodeReport> asked, Func<int[], (int WarmUp, int[] Timed)> schedule)
+    {
+        var world = scenario.Settings.World;
+        EpisodeReport[] counted = [.. asked.Where(report => report.Episode <= scenario.Settings.Episodes)];
+        var spans = world.Faults.Faults
+            .Select(fault => FindSpan(fault.HitsSites(world.MecNodes) ? [] : counted.Where(one => Covers(fault, one))))
+            .ToArray();
+        int[] bounds =
+        [
+            .. spans.Append(FindSpan(counted)).OfType<Episodes>()
+                .SelectMany(span => new[] { span.After, span.Last }).Distinct().Order(),
+        ];
+        Episodes[] parts = [.. bounds.Zip(bounds.Skip(1), (after, last) => new Episodes(after, last))];
+        var (end, timed) = schedule([.. parts.Select(part => part.Count)]);
+        ImmutableArray<Phase> phases =
+            [.. parts.Zip(timed, (part, count) => new Phase(part, Timed: new(end, end += count)))];
+        return this with { Faults = new([.. Faults.Faults.Select(Stretch)]), Phases = phases };
+
+        FaultSpec Stretch(FaultSpec settled, int index) => spans[index] is not { } span ? settled
+            : world.Faults.Faults[index] with
             {
                 Window = FaultWindow.Always,
-                FirstEpisode = hit.Min() == skipped + 1 ? 1 : Scale(hit.Min() - 1) + 1,
-                LastEpisode = hit.Max() >= episodes ? FaultSpec.MaxEpisode : Scale(hit.Max()),
+                FirstEpisode = span.After == bounds[0] ? 1 : phases[bounds.IndexOf(span.After)].Timed.After + 1,
+                LastEpisode = span.Last == bounds[^1]
+                    ? FaultSpec.MaxEpisode
+                    : phases[bounds.IndexOf(span.Last)].Timed.After,
             };
-        }
     }
 
-    /// <summary>Counts the user's last episodes that make whole rotations after the onset.</summary>
-    public int CountTimed(ResolvedScenario scenario, int warmUpEpisodes) =>
-        (scenario.Settings.Episodes - Math.Max(Onset, warmUpEpisodes)) / Rotation * Rotation;
+    /// <summary>Rounds a number of episodes up to whole rotations.</summary>
+    public int RoundUp(int episodes) => Rotation * Rounding.Up((double)episodes / Rotation);
+
+    /// <summary>Returns whole rotations in proportion to some lengths, with at least a number of episodes.</summary>
+    public int[] Scale(int[] lengths, int least)
+    {
+        var unit = (int)Euclid.GreatestCommonDivisor([.. lengths.Select(length => (long)length)]);
+        var perUnit = RoundUp(Rounding.Up((double)least * unit / lengths.Sum()));
+        return [.. lengths.Select(length => length / unit * perUnit)];
+    }
 
     public WorldOptions Apply(WorldOptions world) => world with { Faults = Faults };
 
-    private static RecoveryWindow Examine(ResolvedScenario scenario, SchemeRun run, List<EpisodeReport> reports)
+    private static RecoveryWindow Examine(ResolvedScenario scenario, EndedRun ended)
     {
-        var (world, last) = (run.World, reports[^1]);
+        var (world, last) = (ended.Run.World, ended.Reports[^1]);
         var faults = world.Options.Faults;
-        var onset = faults.ListLasting(world.Options.MecNodes).Max(fault => FindOnset(fault, reports)) ?? last.Episode;
+        var onset = faults.ListLasting(world.Options.MecNodes).Max(fault => FindOnset(fault, ended.Reports));
 
         // No leaders take turns in a chain that has stopped.
-        var rotation = last.Counts.Aggregated == 0
+        var rotation = IsAtStandstill(ended)
             ? 1
             : LastingFaults.CountRotation(
                 scenario, site => world.Faults.IsDown(site, last.Episode, world.Simulator.Now));
-        return new(faults, onset, rotation);
+        return new(faults, onset ?? last.Episode, rotation);
     }
+
+    /// <remarks>The last episode of a chain that goes on may have lost its block by chance.</remarks>
+    private static bool IsAtStandstill(EndedRun ended) =>
+        ended.Reports[^1].Counts is { Aggregated: 0 } counts && (counts.Lost == 0 || ended.HasStopped);
 
     /// <remarks>A fault that begins after an episode's vote delays the next one.</remarks>
     private static int? FindOnset(FaultSpec fault, List<EpisodeReport> reports) => reports
         .Find(report => report.Episode >= fault.FirstEpisode && report.EndedAt > fault.Window.Start)
         ?.Episode + (fault.Window.Start > SimTime.Zero ? 1 : 0);
+
+    private static Episodes? FindSpan(IEnumerable<EpisodeReport> reports) =>
+        reports.Select(report => report.Episode).Order().ToArray() is [var first, ..] all
+            ? new(first - 1, all[^1])
+            : null;
+
+    /// <summary>The episodes after one, and up to another.</summary>
+    internal sealed record Episodes(int After, int Last)
+    {
+        public int Count => Last - After;
+    }
+
+    /// <summary>Episodes of the user's run that have the same faults, and the timed ones that stand for them.</summary>
+    internal sealed record Phase(Episodes Asked, Episodes Timed);
 }

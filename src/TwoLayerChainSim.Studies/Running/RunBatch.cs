@@ -222,7 +222,7 @@ internal sealed class RunBatch
                     Loads = RecordsLoads ? run.NetworkLoad.Measure() : null,
                 };
                 results[planned.Key] = planned.TrainsOnlyForTimes ? RemoveScores(result, planned) : result;
-                recovered[planned.Key] = RecoveredTimes.Find(planned, run, reports);
+                recovered[planned.Key] = RecoveredTimes.Find(planned, new(run, reports, ledgers));
             }
         }
 

@@ -136,7 +136,19 @@ public class LeaderRuleTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             - reply.Measure("delay", ("consensus", protocol), ("episode", "1"))
             - (3 * reply.Measure("delay", ("consensus", protocol), ("episode", "4")));
         Assert.InRange(MeasureTimeouts("hotstuff") / (3 * 4 * Timeout / 12), 0.9, 1.1);
-        Assert.InRange(MeasureTimeouts("pbft") / (3 * Timeout), 0.9, 1.1);
+        Assert.InRange(MeasureTimeouts("pbft") / Timeout, -0.1, 0.1);
+    }
+
+    [Fact]
+    public void The_time_to_a_target_has_a_slowdown_only_in_its_episodes()
+    {
+        double Measure(string protocol, int factor) => Ask(
+            $"run --sites 7 --devices 28 --crashed 1 --consensus {protocol} {Small} {Chain} --target-accuracy 20% "
+            + $"--set faults=[{{kind:~slow-device,fraction:~1,factor:~{factor},from-episode:~7}}]")
+            .Measure("time_to_accuracy");
+
+        Assert.InRange(Measure("hotstuff", 1000) / Measure("hotstuff", 1), 0.99, 1.01);
+        Assert.True(Measure("pbft", 1000) < Measure("hotstuff", 1000));
     }
 
     [Theory]

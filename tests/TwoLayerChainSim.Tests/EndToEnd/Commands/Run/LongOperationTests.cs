@@ -130,5 +130,45 @@ public class LongOperationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Equal(1, Measure(3) / Measure(5), tolerance: 1e-6);
     }
 
+    [Theory]
+    [InlineData("--crashed 1", "", "from-episode:~2,to-episode:~4", 3)]
+    [InlineData("", ",{kind:~mec-down,nodes:~[0],from-episode:~6}", "from-episode:~7", 2)]
+    public void A_slowdown_costs_each_protocol_its_share_of_the_episodes(
+        string crashed, string outage, string period, int episodesHit)
+    {
+        double MeasureCost(string protocol, string timing)
+        {
+            double Measure(string factor) => Ask($"run --sites 10 --devices 20 --consensus {protocol} {Timed} "
+                + $"--set faults=[{{kind:~slow-device,fraction:~1,factor:~{factor}{timing}}}{outage}] {crashed}".Trim())
+                .Measure("delay");
+            return Measure("100") - Measure("1");
+        }
+
+        var expected = MeasureCost("pbft", "") * episodesHit / 8;
+        foreach (var protocol in new[] { "pbft", "hotstuff", "ibft" })
+        {
+            Assert.InRange(MeasureCost(protocol, $",{period}") / expected, 0.95, 1.05);
+        }
+    }
+
+    [Fact]
+    public void Why_names_a_slowdown_that_is_in_the_mean() => Assert.Matches(
+        "slow|train",
+        Ask($"why --sites 4 --devices 16 --crashed 1 --consensus hotstuff {Timed} "
+            + "--set faults=[{kind:~slow-device,fraction:~0.5,factor:~100,from-episode:~2,to-episode:~3}]")
+            .Text[..400]);
+
+    [Theory]
+    [InlineData(8, "0.1", false)]
+    [InlineData(16, "0.1", false)]
+    [InlineData(8, "0.9", true)]
+    public void A_block_that_is_lost_by_chance_is_no_stop(int episodes, string loss, bool stops)
+    {
+        var run = Ask($"run --sites 7 --devices 14 --crashed 1 --consensus hotstuff --replications 2 {Untrained} "
+            + $"--episodes {episodes} --set faults=[{{kind:~loss,probability:~{loss},fraction:~1,layer:~global}}]");
+
+        Assert.Equal(stops, run.Text.Contains("Two-layer stopped"));
+    }
+
     private CommandReply Ask(string command) => CommandReply.Ask(command, scratch.NewFolder());
 }
