@@ -18,18 +18,6 @@ namespace TwoLayerChainSim.Studies.Warnings;
 /// <param name="points">The scenarios that are simulated.</param>
 internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<ResolvedScenario> points)
 {
-    /// <summary>Groups of keys that make the same choice in different schemes.</summary>
-    private static readonly string[][] Counterparts =
-    [
-        [.. Flag.Consensus.Keys, "blockfl.consensus", "two-layer.lmuc-consensus"],
-        ["aggregation.check", "two-layer.quality-check"],
-        ["aggregation.at-edge", "two-layer.cross-chain"],
-        ["blockfl.mining-rate", "blade-fl.block-time", "smart-contract.block-period", "consensus.block-period"],
-        ["two-layer.lmuc-committee", "compare.capped-committee"],
-        ["collection.sample", "two-layer.selected-devices", "blade-fl.clients"],
-        ["consensus.view-timeout", "two-layer.lmuc-view-timeout"],
-    ];
-
     /// <summary>The training keys that have no effect, because the program controls its own training.</summary>
     private static readonly string[] TrainingKeys =
     [
@@ -283,8 +271,7 @@ internal sealed class IgnoredKeys(ResolvedScenario scenario, IReadOnlyList<Resol
 
     private static string Advise(string key, SchemeEntry[] schemes)
     {
-        var similar = Counterparts.FirstOrDefault(keys => keys.Contains(key), []);
-        var acting = schemes.Select(scheme => similar.FirstOrDefault(scheme.Reads)).OfType<string>().Distinct();
+        var acting = schemes.Select(scheme => Counterparts.FindSimilar(key, scheme)).OfType<string>().Distinct();
         var readers = SchemeCatalog.Entries.Where(scheme => !scheme.Keys.IsDefault && scheme.Reads(key));
         return acting.Any()
             ? $"set {string.Join(" and ", acting)} instead"

@@ -6,9 +6,8 @@ using TwoLayerChainSim.Scenarios.Settings;
 namespace TwoLayerChainSim.Commands.Compare.Studies;
 
 /// <summary>One key or flag of a variant, other than its scheme.</summary>
-/// <param name="Keys">The scenario keys that it sets.</param>
 /// <param name="Without">The variant without it; null if the variant's other keys need it.</param>
-internal sealed record AblatedKey(string Name, string[] Keys, Variant? Without);
+internal sealed record AblatedKey(string Name, Variant? Without);
 
 /// <summary>A rival of an ablated variant.</summary>
 /// <param name="Given">The names of the variant's keys that change the rival.</param>
@@ -47,7 +46,7 @@ internal sealed class AblationStudy
                 + $"to take apart; give {Phrases.Join(names, "or")} another value in the variant");
         }
 
-        Keys = [.. names.Select(name => new AblatedKey(name, Flag.GetKeys(name), AddWithout(name)))];
+        Keys = [.. names.Select(name => new AblatedKey(name, AddWithout(name)))];
         Rivals = [.. given.Where(variant => variant != Subject && variant != Base).Select(Equip)];
         if (_variants.Count > Variant.MaxCount)
         {
@@ -187,40 +186,41 @@ internal sealed class AblationStudy
     {
         // One key may act, or be valid, only beside another, so all that the rival's scheme reads are tried together.
         var plain = _deployment.WithVariant(rival);
-        bool Reads(string key) => key == Flag.Shards.Key
-            ? plain.Settings.HasAreaShards
-            : SchemeCatalog.Find(plain.Settings.Scheme).Reads(key);
-        AblatedKey[] read = [.. Keys.Where(key => key.Keys.Any(Reads))];
-        if (Resolve(Give(rival, read)) is null)
+        var scheme = SchemeCatalog.Find(plain.Settings.Scheme);
+        var subject = Counterparts.Translate(
+            Subject, SchemeCatalog.Find(_deployment.WithVariant(Subject).Settings.Scheme), scheme);
+        bool Reads(string key) => key == Flag.Shards.Key ? plain.Settings.HasAreaShards : scheme.Reads(key);
+        bool IsValid(string[] names) => Resolve(Give(rival, subject, names)) is not null;
+        string[] read = [.. ListKeys(subject).Where(name => Flag.GetKeys(name).Any(Reads))];
+        if (!IsValid(read))
         {
-            read = read.Aggregate(Array.Empty<AblatedKey>(), (valid, key) =>
-                Resolve(Give(rival, [.. valid, key])) is null ? valid : [.. valid, key]);
+            read = read.Aggregate(
+                Array.Empty<string>(), (valid, name) => IsValid([.. valid, name]) ? [.. valid, name] : valid);
         }
 
-        var all = _deployment.WithVariant(Give(rival, read));
+        var all = _deployment.WithVariant(Give(rival, subject, read));
         bool Changes(string key) => all.Uses(key) && all[key].Value.Yaml != plain[key].Value.Yaml;
-        bool IsNeeded(AblatedKey key) => Resolve(Give(rival, [.. read.Except([key])])) is null;
-        AblatedKey[] given = [.. read.Where(key => key.Keys.Any(Changes) || IsNeeded(key))];
+        string[] given = [.. read.Where(name => Flag.GetKeys(name).Any(Changes) || !IsValid([.. read.Except([name])]))];
         var keys = given.Length switch
         {
-            1 => given[0].Name,
+            1 => given[0],
             var count when count < Keys.Length => $"{count} of the keys",
             2 => "both keys",
             _ => "all keys",
         };
-        var equipped = given.Length == 0 ? rival : Add(Give(rival, given), $"{rival.Name} with {keys}", rival);
-        return new(rival, [.. given.Select(key => key.Name)], equipped);
+        return given.Length == 0
+            ? new(rival, given, rival)
+            : new(rival, given, Add(Give(rival, subject, given), $"{rival.Name} with {keys}", rival));
     }
 
     /// <summary>Gives a rival some of the subject's keys, in place of its own values for them.</summary>
-    private Variant Give(Variant rival, AblatedKey[] keys)
+    private static Variant Give(Variant rival, Variant subject, string[] names)
     {
-        string[] names = [.. keys.Select(key => key.Name)];
         var kept = Remove(rival, names);
         return kept with
         {
-            Changes = [.. kept.Changes, .. Subject.Changes.Where(change => names.Contains(change.Key.Path))],
-            Flags = [.. kept.Flags, .. Subject.Flags.Where(flag => names.Contains(flag.Key))],
+            Changes = [.. kept.Changes, .. subject.Changes.Where(change => names.Contains(change.Key.Path))],
+            Flags = [.. kept.Flags, .. subject.Flags.Where(flag => names.Contains(flag.Key))],
         };
     }
 }

@@ -26,6 +26,20 @@ public class AblationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Equal(Delay(plain, "f"), Delay(reply, "flchain-with-both-keys"), tolerance: 0.01);
     }
 
+    [Theory]
+    [InlineData("two-layer-averaged", "flchain", "aggregation.at-edge=true")]
+    [InlineData("two-layer,gmuc.consensus=raft", "flchain", "flchain.consensus=raft")]
+    [InlineData("flchain,aggregation.at-edge=true", "two-layer", "two-layer.cross-chain=aggregate")]
+    [InlineData("flchain,aggregation.check=cosine", "two-layer", "two-layer.quality-check=cosine")]
+    public void A_rival_gets_a_choice_through_its_own_key(string mine, string rival, string key)
+    {
+        var reply = Ask($"compare {Slow} --designs {rival} --variant Mine:~scheme={mine} --ablation");
+        var plain = Ask($"compare {Slow} --designs {rival} --variant Same:~scheme={rival},{key}");
+
+        var equipped = $"{rival}-with-{key.Split('=')[0].Replace('.', '-')}";
+        Assert.Equal(Delay(plain, "same"), Delay(reply, equipped));
+    }
+
     [Fact]
     public void A_variant_of_a_file_is_taken_apart_and_the_stored_configuration_repeats_that()
     {

@@ -1,0 +1,62 @@
+using TwoLayerChainSim.Model.Schemes;
+using TwoLayerChainSim.Model.Schemes.TwoLayer;
+using TwoLayerChainSim.Scenarios.Keys;
+using TwoLayerChainSim.Scenarios.Options;
+
+namespace TwoLayerChainSim.Scenarios;
+
+/// <summary>The keys that make the same choice in different schemes.</summary>
+internal static class Counterparts
+{
+    private const string AtEdgeKey = "aggregation.at-edge";
+    private const string SiteMeans = "aggregate";
+
+    private static readonly string[] Checks = ["aggregation.check", "two-layer.quality-check"];
+    private static readonly string[] Averaging = [AtEdgeKey, TwoLayerOptions.CrossChainKey];
+
+    /// <summary>The groups in which a value carries over from one key to another.</summary>
+    private static readonly string[][] Equivalent = [Flag.Consensus.Keys, Checks, Averaging];
+
+    private static readonly string[][] Similar =
+    [
+        [.. Flag.Consensus.Keys, "blockfl.consensus", "two-layer.lmuc-consensus"],
+        Checks,
+        Averaging,
+        ["blockfl.mining-rate", "blade-fl.block-time", "smart-contract.block-period", "consensus.block-period"],
+        ["two-layer.lmuc-committee", "compare.capped-committee"],
+        ["collection.sample", "two-layer.selected-devices", "blade-fl.clients"],
+        ["consensus.view-timeout", "two-layer.lmuc-view-timeout"],
+    ];
+
+    /// <summary>Returns a scheme's key for a similar choice; null if it has none.</summary>
+    public static string? FindSimilar(string key, SchemeEntry scheme) => Find(Similar, key, scheme);
+
+    /// <summary>Writes the keys of a variant as those by which another scheme makes the same choices.</summary>
+    public static Variant Translate(Variant variant, SchemeEntry own, SchemeEntry other)
+    {
+        return variant with { Changes = [.. variant.Changes.Select(TranslateOne)] };
+
+        ResolvedValue TranslateOne(ResolvedValue change)
+        {
+            var path = own.Reads(change.Key.Path) ? Find(Equivalent, change.Key.Path, other) : null;
+            if (path is null || other.Reads(change.Key.Path) || variant.Sets(path))
+            {
+                return change;
+            }
+
+            var value = path switch
+            {
+                AtEdgeKey => Parse(path, change.Value.Text == SiteMeans ? "true" : "false"),
+                TwoLayerOptions.CrossChainKey => Parse(path, change.Value.Text == "true" ? SiteMeans : "published"),
+                _ => change.Value,
+            };
+            return ResolvedValue.State(ScenarioKeys.Get(path), value, change.Origin);
+        }
+    }
+
+    private static ScenarioValue Parse(string key, string text) =>
+        ResolvedScenario.Default.With(new ScenarioOverride(key, text)).Scenario![key].Value;
+
+    private static string? Find(string[][] groups, string key, SchemeEntry scheme) =>
+        groups.FirstOrDefault(keys => keys.Contains(key))?.FirstOrDefault(scheme.Reads);
+}
