@@ -67,8 +67,11 @@ internal sealed class VariantText(Variant variant)
     /// <remarks>A variant must not have both a flag and its key.</remarks>
     private string DescribeKey(ScenarioOverride change)
     {
+        // The bare key would give each shard a model of its own.
+        var isByArea = change.Key == Flag.Shards.Key && !variant.Changes.Any(own => own.Key.Path == change.Key);
+        var key = isByArea ? Flag.Shards.Name : change.Key;
         var flags = variant.Flags.Select(flag => flag.Key).Where(name => Flag.GetKeys(name).Contains(GetKey(change)));
-        var replaced = flags.Where(name => name != change.Key).Select(name => $" (in place of {name})");
-        return $"{change.Key}={change.Value}{replaced.FirstOrDefault()}";
+        var replaced = flags.Where(name => name != key).Select(name => $" (in place of {name})");
+        return $"{key}={change.Value}{replaced.FirstOrDefault()}";
     }
 }

@@ -114,6 +114,13 @@ public class VariantAdviceTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    public void The_shards_of_an_advice_keep_one_model() => Assert.Contains(
+        " and shards=2 ",
+        CommandReply.Ask(
+            "plan --sites 8 --devices 32 --deadline 2s --backhaul least --quick "
+            + "--variant Mine:~scheme=two-layer,backhaul=50Mbit/s", NewFolder()).Text);
+
+    [Fact]
     public void The_hint_on_validators_names_the_variant_that_sets_them()
     {
         string Plan(string validators) => CommandReply.AskVerbose(
