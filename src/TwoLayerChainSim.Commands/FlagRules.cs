@@ -50,8 +50,7 @@ internal static class FlagRules
     /// <exception cref="InputException">The file of the question is invalid, or leaves no link to its rate.</exception>
     public static void CheckNetwork(Question question, ResolvedScenario draft)
     {
-        var namesLinks = question.Has(Flag.Network) || question.Has(Flag.Backhaul);
-        if (namesLinks && BackboneFile.CountUnratedLinks(draft) == 0 && question.Has(Flag.Backhaul))
+        if (question.Has(Flag.Backhaul) && BackboneFile.CountUnratedLinks(draft) == 0)
         {
             throw new InputException(
                 $"--backhaul has no effect, because {Path.GetFileName(draft.Settings.World.BackboneFile)} gives every "

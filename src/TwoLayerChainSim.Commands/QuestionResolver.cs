@@ -56,7 +56,7 @@ internal sealed class QuestionResolver
         {
             resolver.ChooseStudy(mostDevices: asked.Devices.DefaultIfEmpty().Max());
             FlagRules.Warn(asked, terms, layers);
-            FlagRules.CheckNetwork(question, layers.Draft);
+            FlagRules.CheckNetwork(asked, layers.Draft);
             return layers.Validate();
         }
 

@@ -62,6 +62,17 @@ public class LongOperationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Equal(("1", "1"), (row["sites_to_halt"], row["capture_risk"]));
     }
 
+    [Theory]
+    [InlineData("plan --deadline 4s --backhaul least")]
+    [InlineData("sweep --backhaul 1Mbit/s,10Mbit/s")]
+    public void No_search_varies_a_rate_that_no_link_takes(string command)
+    {
+        var network = scratch.NewFolder() + ".csv";
+        File.WriteAllText(network, "from,to,rate,latency\nA,B,1 Gbit/s,1 ms\nB,C,1 Gbit/s,1 ms\nC,D,1 Gbit/s,1 ms\n");
+
+        Assert.Contains("--backhaul has no effect", Ask($"{command} --network {network} --devices 8").Result.Error);
+    }
+
     [Fact]
     public void A_plan_for_a_server_has_a_late_outage_in_every_episode()
     {
@@ -152,11 +163,10 @@ public class LongOperationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
-    public void Why_names_a_slowdown_that_is_in_the_mean() => Assert.Matches(
-        "slow|train",
+    public void Why_names_a_slowdown_that_is_in_the_mean() => Assert.Contains(
+        "without the fault slow-device",
         Ask($"why --sites 4 --devices 16 --crashed 1 --consensus hotstuff {Timed} "
-            + "--set faults=[{kind:~slow-device,fraction:~0.5,factor:~100,from-episode:~2,to-episode:~3}]")
-            .Text[..400]);
+            + "--set faults=[{kind:~slow-device,fraction:~0.5,factor:~100,from-episode:~2,to-episode:~3}]").Text);
 
     [Theory]
     [InlineData(8, "0.1", false)]
