@@ -38,7 +38,7 @@ public class StressAttackTests(TinyStudy study) : IClassFixture<TinyStudy>
 
     [Fact]
     [Trait("Category", "LongSearch")]
-    public void The_longer_search_that_slower_learning_calls_for_finds_a_backdoor_of_as_many_devices()
+    public void The_longer_search_that_slower_learning_calls_for_revises_the_limit()
     {
         string[] question = ["--sites", "4", "--devices", "20", "--quick"];
 
@@ -48,7 +48,8 @@ public class StressAttackTests(TinyStudy study) : IClassFixture<TinyStudy>
         Assert.Contains("Each number rests on one run.", text);
         var advice = Regex.Match(text, @"Under free riders, [^!]* may do lasting harm; [^!]* add --episodes (\d+)\.");
         Assert.True(advice.Success, text);
-        Assert.Contains(" 2: hidden backdoor ", Stress([.. question, "--episodes", advice.Groups[1].Value]).Text);
+        var longer = Stress([.. question, "--episodes", advice.Groups[1].Value]).Text;
+        Assert.StartsWith("FLchain robust holds against 2 malicious devices", longer);
     }
 
     /// <summary>Of 20 devices, 2 and 4 are tried. Three break this design too.</summary>

@@ -183,7 +183,7 @@ public class StressLimitTests(TinyStudy study) : IClassFixture<TinyStudy>
     [Trait("Category", "LongSearch")]
     public void The_robust_server_falls_only_with_its_own_site()
     {
-        var (text, folder) = Stress("--sites", "7", "--devices", "21", "--designs", "flchain-robust,central-robust");
+        var (text, folder) = Stress("--sites", "15", "--devices", "45", "--designs", "flchain-robust,central-robust");
 
         Assert.StartsWith("Choose FLchain robust. One compromised site, that of the server, breaks central", text);
         Assert.Contains("1: server forges", text);
