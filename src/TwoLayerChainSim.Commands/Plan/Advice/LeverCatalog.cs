@@ -164,7 +164,7 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
     private IEnumerable<PlanLever> ListChangesOfChains() =>
     [
         CreateElectedLeader(), CreateShorterTimeout(), CreateSiteAveraging(), CreateOtherChain(), CreateEdgeAveraging(),
-        FewerValidators, CreateFewerVoters(),
+        CreateShorterPeriod(), FewerValidators, CreateFewerVoters(),
     ];
 
     private PlanLever CreateSiteAveraging()
@@ -212,6 +212,15 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
         }
 
         return new PlanLever("leader-timeout", [.. steps]) { AffectsLearning = false };
+    }
+
+    private PlanLever CreateShorterPeriod()
+    {
+        const string Key = "consensus.block-period";
+        var current = scenario.Uses(Key) && !PlanStudy.IsVaried(scenario, Key) ? scenario[Key].Value.Number : 0;
+        var steps = ListRoundNumbers(start: current, end: current / 100).Where(seconds => seconds < current)
+            .Select(seconds => CreateStep(Key, seconds, Invariant($"a block period of {seconds} s"), "s"));
+        return new PlanLever("block-period", [.. steps]) { AffectsLearning = false };
     }
 
     /// <summary>Creates the lever whose only step is the other chain, unless the plan varies the scheme.</summary>

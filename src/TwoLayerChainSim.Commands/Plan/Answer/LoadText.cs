@@ -52,7 +52,7 @@ internal sealed class LoadText(PlanStudy study, PlanState state)
         : string.Empty;
 
     /// <summary>Says from which number on more shards stop helping; empty without hot transactions.</summary>
-    public string DescribeHotShard()
+    private string DescribeHotShard()
     {
         var load = study.Scenario.Settings.World.Transactions;
         if (load.Total == 0 || load.HotShare == 0)
@@ -77,7 +77,7 @@ internal sealed class LoadText(PlanStudy study, PlanState state)
         return
         [
             .. ListAssumptions(scenarios), .. BlockText.ListPeriod(scenarios),
-            .. Caveat.From(CaveatKind.LittleHeadroom, headroom),
+            .. Caveat.From(CaveatKind.LittleHeadroom, $"{headroom} {DescribeHotShard()}".Trim()),
         ];
     }
 

@@ -84,8 +84,7 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
         {
             var safe = _survey.Rows.Any(row => row.IsUnsafe) ? "safe " : string.Empty;
             var listed = HasListedShards ? "listed " : string.Empty;
-            var load = new LoadText(Study, State);
-            var limit = $"{load.DescribeLimit()} {load.DescribeHotShard()}".Trim();
+            var limit = new LoadText(Study, State).DescribeLimit();
             return $"Every {safe}{listed}number of shards is overloaded. {limit}".TrimEnd();
         }
 
@@ -108,8 +107,7 @@ internal sealed class ShardAnswer(PlanStudy study, ShardResult result) : PlanAns
             && _survey.Rows.All(row => row.Shards != best.Shards - 1);
         var among = hasGap || HasListedShards ? " listed" : string.Empty;
         var load = TransactionText.FormatRate(Study.ScenarioOf(best).Settings.World.Transactions.Total);
-        var advice = $"Use {Names(best)}: the smallest{among} safe number that carries {load} transactions/s.";
-        return $"{advice} {new LoadText(Study, State).DescribeHotShard()}".TrimEnd();
+        return $"Use {Names(best)}: the smallest{among} safe number that carries {load} transactions/s.";
     }
 
     private string DescribeAdvice(PlanCandidate best)
