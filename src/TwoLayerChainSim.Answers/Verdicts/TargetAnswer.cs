@@ -97,10 +97,17 @@ internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
         from run in point.Designs
         where run.Scenario.IsSet(CompareSettings.TargetsKey) && !run.Scenario.Settings.IsBaseline
         from target in run.Scenario.Settings.Compare.TargetAccuracy.Index()
-        let tasks = point.ListTimes(point.GetId(run), AccuracyTarget.Create(position: target.Index + 1, score))
+        let metrics = AccuracyTarget.Create(position: target.Index + 1, score)
+        let tasks = point.ListTimes(point.GetId(run), metrics)
         where tasks.Length > 0
-        let slowest = tasks.MaxBy(times => times.Median ?? double.PositiveInfinity)
-        select new TargetResult(point, run, target.Item, slowest, HasSeveralTasks: tasks.Length > 1);
+        let elapsed = point.ListTimes(point.GetId(run), metrics with { Time = metrics.Elapsed })
+        select new TargetResult(point, run, target.Item, FindSlowest(tasks)!, HasSeveralTasks: tasks.Length > 1)
+        {
+            Elapsed = FindSlowest(elapsed),
+        };
+
+    private static TargetTimes? FindSlowest(TargetTimes[] tasks) =>
+        tasks.MaxBy(times => times.Median ?? double.PositiveInfinity);
 
     private static string FormatHeading(TargetResult result) => $"Time to {CsvNumbers.Text(result.Target)} (s)";
 
@@ -113,7 +120,8 @@ internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
             return $"{text} (failed)";
         }
 
-        return result.IsPartlyReached ? $"{text} ({times.Reached.Length} of {times.Runs})" : text;
+        text = result.IsPartlyReached ? $"{text} ({times.Reached.Length} of {times.Runs})" : text;
+        return result.HasOtherElapsedTime ? $"{text}; {FormatTime(result.Elapsed!)} elapsed" : text;
     }
 
     private IEnumerable<StudyFinding> ExplainCells()
@@ -129,6 +137,11 @@ internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
         if (_results.Any(result => result.IsPartlyReached))
         {
             sentences.Add("Brackets count the runs that reached the target.");
+        }
+
+        if (_results.Any(result => result.HasOtherElapsedTime))
+        {
+            sentences.Add("An elapsed time has any election, and only the timeouts that came before the target.");
         }
 
         return StudyFinding.FromSetting("target", string.Join(' ', sentences));
@@ -193,7 +206,28 @@ internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
             claim += $", after {FormatMedian(first[0])}";
         }
 
-        return $"{claim}{(isConfirmed ? "" : ", but the runs do not confirm that")}.{misses}";
+        claim += isConfirmed ? "" : ", but the runs do not confirm that";
+        TargetResult[][] contests = hasRivals
+            ? [.. reached.Select(point => point.ToArray())]
+            : [[.. reached.SelectMany(point => point)]];
+        return $"{claim}{DescribeElapsed(contests)}.{misses}";
+    }
+
+    /// <summary>Names the designs that are soonest only if the onset of the lasting faults counts as it came.</summary>
+    /// <param name="contests">The groups of results that compete with each other.</param>
+    private string DescribeElapsed(TargetResult[][] contests)
+    {
+        TargetResult[] others =
+        [
+            .. from results in contests
+               let soonest = ListFastest(results.Select(one => one with { Times = one.Elapsed ?? one.Times }))
+               where !soonest.IntersectBy(ListFastest(results).Select(one => one.Run), one => one.Run).Any()
+               from result in soonest
+               select result,
+        ];
+        return others.Length == 0
+            ? string.Empty
+            : $"; elapsed time favours {Phrases.JoinFirst(ListNames(others))}{Locate(others)}";
     }
 
     /// <summary>Returns whether the soonest result beats each working one that does not tie with it.</summary>
@@ -259,6 +293,12 @@ internal sealed class TargetAnswer(ResultGrid grid, LearningScore score)
     private sealed record TargetResult(
         PointResult Point, PlannedRun Run, double Target, TargetTimes Times, bool HasSeveralTasks)
     {
+        /// <summary>The times that passed, if lasting faults make the others those of a long operation.</summary>
+        public TargetTimes? Elapsed { get; init; }
+
+        public bool HasOtherElapsedTime => IsReached
+            && Math.Abs(((Elapsed?.Median / Times.Median) - 1) ?? 0) > Ranking.DefaultMargin / 100;
+
         public bool HasFailed => Point.Find(Point.GetId(Run), Metrics.Delay)!.Status.HasFailed()
             || Point.IsOverloaded(Point.GetId(Run));
 

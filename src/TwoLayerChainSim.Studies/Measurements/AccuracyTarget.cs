@@ -4,7 +4,7 @@ using TwoLayerChainSim.Studies.Statistics;
 namespace TwoLayerChainSim.Studies.Measurements;
 
 /// <summary>
-/// The three metrics of one target accuracy, which record when a run reaches it. The key <c>compare.target-accuracy</c>
+/// The metrics of one target accuracy, which record when a run reaches it. The key <c>compare.target-accuracy</c>
 /// lists the targets.
 /// </summary>
 /// <param name="Value">The target accuracy itself, so that the tables are self-contained.</param>
@@ -12,7 +12,8 @@ namespace TwoLayerChainSim.Studies.Measurements;
 /// The simulated time until the target is reached, or the run's whole duration if it never is.
 /// </param>
 /// <param name="Censored">1 if the run ends before it reaches the target; otherwise 0.</param>
-internal sealed partial record AccuracyTarget(Metric Value, Metric Time, Metric Censored)
+/// <param name="Elapsed">The time that passed in a run whose <paramref name="Time"/> is of a long operation.</param>
+internal sealed partial record AccuracyTarget(Metric Value, Metric Time, Metric Censored, Metric Elapsed)
 {
     /// <summary>
     /// Creates the metrics of a target. From the second target on, their names end with its position.
@@ -36,7 +37,11 @@ internal sealed partial record AccuracyTarget(Metric Value, Metric Time, Metric 
             $"time_to_{name}_censored{suffix}",
             "1",
             "A run that never reaches that accuracy has 1, any other one has 0.");
-        return new AccuracyTarget(value, time, censored);
+        var elapsed = new Metric(
+            $"time_to_{name}_elapsed{suffix}",
+            "s",
+            "Under lasting faults, the time above is that of a long operation. This one adds up the run's episodes.");
+        return new AccuracyTarget(value, time, censored, elapsed);
     }
 
     /// <summary>Returns the target that a metric name belongs to; null for any other metric.</summary>
@@ -53,8 +58,7 @@ internal sealed partial record AccuracyTarget(Metric Value, Metric Time, Metric 
         return Create(position.Success ? int.Parse(position.Value, CultureInfo.InvariantCulture) : 1, score);
     }
 
-    /// <summary>All three metrics.</summary>
-    public ImmutableArray<Metric> Metrics => [Value, Time, Censored];
+    public ImmutableArray<Metric> Metrics => [Value, Time, Censored, Elapsed];
 
     /// <summary>Measures a scenario's targets by the plain score, and by the one that judges its models.</summary>
     public static IEnumerable<Measurement> Measure(
@@ -93,9 +97,9 @@ internal sealed partial record AccuracyTarget(Metric Value, Metric Time, Metric 
         ];
     }
 
-    /// <summary>Matches the three metric names, with an optional position from 2 to 9999.</summary>
+    /// <summary>Matches the metric names, with an optional position from 2 to 9999.</summary>
     [GeneratedRegex(
-        "^((?<balanced>balanced_)?accuracy_target|time_to_(?<balanced>balanced_)?accuracy(_censored)?)"
+        "^((?<balanced>balanced_)?accuracy_target|time_to_(?<balanced>balanced_)?accuracy(_censored|_elapsed)?)"
         + "(_(?<position>[2-9]|[1-9][0-9]{1,3}))?$")]
     private static partial Regex MetricName();
 }

@@ -74,10 +74,10 @@ internal sealed class PointNumbers(RunKey first)
             };
 
             // The time to reach a target accuracy needs its own summary, because some runs never reach the target.
-            if (episode is null && AccuracyTarget.FindByMetric(metric.Name) is { } target && metric == target.Time)
+            if (episode is null && AccuracyTarget.FindByMetric(metric.Name) is { } target && metric.Unit == "s")
             {
                 var targetRows = _targetRows.Where(other => other.Measurement.Task == task);
-                row = SummariseTimes(row, TargetTimes.FromRows(target, targetRows));
+                row = SummariseTimes(row, TargetTimes.FromRows(target with { Time = metric }, targetRows));
             }
 
             yield return row;

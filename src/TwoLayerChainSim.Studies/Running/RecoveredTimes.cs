@@ -69,7 +69,13 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
         var means = _means.Concat(MeasureTimesToTargets()).ToDictionary(mean => (mean.Metric.Name, mean.Task));
         Measurement Replace(Measurement one) =>
             one.Episode is null ? means.GetValueOrDefault((one.Metric.Name, one.Task), one) : one;
-        return result.WithMeasurements([.. result.Measurements.Select(Replace)]) with
+        var elapsed =
+            from one in result.Measurements
+            where one.Episode is null
+            let target = AccuracyTarget.FindByMetric(one.Metric.Name)
+            where one.Metric == target?.Time
+            select one with { Metric = target!.Elapsed };
+        return result.WithMeasurements([.. result.Measurements.Select(Replace), .. elapsed]) with
         {
             Activity = result.Activity! with { Recovery = _recovery, EpisodesForAllTurns = null },
         };

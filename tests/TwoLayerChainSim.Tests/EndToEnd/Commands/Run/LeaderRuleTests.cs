@@ -140,6 +140,28 @@ public class LeaderRuleTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    public void The_answer_says_if_the_election_changes_the_soonest_design()
+    {
+        var reply = Ask("compare --sites 4 --devices 16 --crashed 1 --target-accuracy 80% --replications 1 "
+            + "--designs flchain,blockfl-pow");
+
+        double Measure(string metric) => reply.Measure(metric, ("scheme", "flchain"));
+        Assert.InRange((Measure("time_to_accuracy_elapsed") - Measure("time_to_accuracy")) / Timeout, 0.9, 1.1);
+        Assert.Matches(@"FLchain [a-z ]+ 0\.8 soonest.*; elapsed time favours BlockFL", reply.Text);
+    }
+
+    [Fact]
+    public void Tasks_on_one_chain_miss_no_block_at_the_start() => Assert.InRange(
+        Ask("run --sites 4 --devices 16 --tasks 4 --replications 1 --set consensus.block-period=5s "
+            + "--set learning.mode=timing-only").Measure("delay", ("task", "0")),
+        5, 5.2);
+
+    [Fact]
+    public void A_plan_offers_a_shorter_block_period() => Assert.Matches(
+        @"a block period of (1(\.\d)?|0\.\d+) s",
+        Ask("plan --devices 16 --sites 4 --deadline 1.5s --set consensus.block-period=2s --quick").Text);
+
+    [Fact]
     public void The_time_to_a_target_has_a_slowdown_only_in_its_episodes()
     {
         double Measure(string protocol, int factor) => Ask(
