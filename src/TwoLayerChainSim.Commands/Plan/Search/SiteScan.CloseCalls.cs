@@ -3,6 +3,9 @@ namespace TwoLayerChainSim.Commands.Plan.Search;
 /// <summary>The further runs of pairs whose first test ended without a verdict.</summary>
 internal sealed partial class SiteScan
 {
+    /// <summary>The ratio of delays within which fewer shards on the same sites count as equally fast.</summary>
+    private const double SameSpeed = 1.01;
+
     /// <summary>Gives the remaining runs to the close calls, the likeliest first; null unless one passes.</summary>
     private PlanCandidate? ContinueCloseCalls()
     {
@@ -10,13 +13,24 @@ internal sealed partial class SiteScan
         PlanCandidate[] promising =
         [
             .. from row in _rows.Values
-               where row.Verdict == PlanVerdict.Open || row is { Reason: PlanReason.TooClose, IsOutranked: false }
+               where row.Verdict == PlanVerdict.Open
+                   || (row.Reason == PlanReason.TooClose && (!row.IsOutranked || IsFastestOfItsSites(row)))
                where !study.IsQuick && row.Trial is { Runs: > 0 } trial && trial.Bets.All(bet => bet.LooksMet)
                orderby row.Trial!.Runs <= FirstRuns, row.Trial!.RunsToGo(isHopeful: false), MeasureShare(row)
                select row,
         ];
         return promising.TakeWhile(_ => HasRuns).Select(row => Continue(row, budget.Left - reserved))
             .FirstOrDefault(row => row.Verdict == PlanVerdict.Answer);
+    }
+
+    /// <remarks>To save runs, such a pair may have been passed over for a slightly slower one that missed.</remarks>
+    private bool IsFastestOfItsSites(PlanCandidate row)
+    {
+        PlanCandidate[] pairs =
+            [.. _rows.Values.Where(other => other.Sites == row.Sites && other.Samples.Count >= FirstRuns)];
+        var limit = SameSpeed * pairs.Select(MeasureShare).DefaultIfEmpty().Min();
+        return pairs.Where(pair => MeasureShare(pair) <= limit).MinBy(pair => pair.Shards)?.Key == row.Key
+            && pairs.Where(pair => pair.Samples.Count > FirstRuns).All(tested => MeasureShare(tested) > limit);
     }
 
     /// <summary>Continues the close calls below an answer, from the most sites down, until one does not pass.</summary>
@@ -56,7 +70,7 @@ internal sealed partial class SiteScan
     /// <param name="isHopeful">False to stop as soon as its mean so far would not pass with them.</param>
     private PlanCandidate Continue(PlanCandidate row, int runs, bool isHopeful = true)
     {
-        var open = row with { Verdict = PlanVerdict.Open, Reason = PlanReason.None };
+        var open = row with { Verdict = PlanVerdict.Open, Reason = PlanReason.None, IsOutranked = false };
         var count = row.Trial!.Runs + runs;
         var tested = Test(open, first: PlanSearch.Batch, count, isHopeless: trial => isHopeful
             ? trial.Runs >= PlanSearch.MinRunsOfCloseCall && trial.Bets.Max(bet => bet.ForecastPass(Error)) > count
