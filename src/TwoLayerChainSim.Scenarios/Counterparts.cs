@@ -2,6 +2,7 @@ using TwoLayerChainSim.Model.Schemes;
 using TwoLayerChainSim.Model.Schemes.TwoLayer;
 using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Options;
+using TwoLayerChainSim.Scenarios.Settings;
 
 namespace TwoLayerChainSim.Scenarios;
 
@@ -9,6 +10,7 @@ namespace TwoLayerChainSim.Scenarios;
 internal static class Counterparts
 {
     private const string AtEdgeKey = "aggregation.at-edge";
+    private const string ChannelKey = "flchain.consensus";
     private const string SiteMeans = "aggregate";
 
     private static readonly string[] Checks = ["aggregation.check", "two-layer.quality-check"];
@@ -32,9 +34,21 @@ internal static class Counterparts
     public static string? FindSimilar(string key, SchemeEntry scheme) => Find(Similar, key, scheme);
 
     /// <summary>Writes the keys of a variant as those by which another scheme makes the same choices.</summary>
-    public static Variant Translate(Variant variant, SchemeEntry own, SchemeEntry other)
+    /// <param name="settings">The settings of the variant.</param>
+    public static Variant Translate(Variant variant, ScenarioSettings settings, SchemeEntry other)
     {
-        return variant with { Changes = [.. variant.Changes.Select(TranslateOne)] };
+        var own = SchemeCatalog.Find(settings.Scheme);
+        variant = variant with { Changes = [.. variant.Changes.Select(TranslateOne)] };
+
+        // Isolated shards leave each channel of FLchain on all sites. Only areas divide it.
+        var shards = variant.Changes.FirstOrDefault(change => change.Key.Path == Flag.Shards.Key);
+        var needsAreas = other.Reads(ChannelKey) && !own.Reads(ChannelKey)
+            && settings.World is { Load.Tasks: 0, Gmuc.Strategy: ShardStrategy.Isolation };
+        return shards is null || !needsAreas ? variant : variant with
+        {
+            Changes = variant.Changes.Remove(shards),
+            Flags = variant.Flags.Add(new(Flag.Shards.Name, shards.Value.Yaml, $"{shards.Origin}")),
+        };
 
         ResolvedValue TranslateOne(ResolvedValue change)
         {

@@ -187,8 +187,7 @@ internal sealed class AblationStudy
         // One key may act, or be valid, only beside another, so all that the rival's scheme reads are tried together.
         var plain = _deployment.WithVariant(rival);
         var scheme = SchemeCatalog.Find(plain.Settings.Scheme);
-        var subject = Counterparts.Translate(
-            Subject, SchemeCatalog.Find(_deployment.WithVariant(Subject).Settings.Scheme), scheme);
+        var subject = Counterparts.Translate(Subject, _deployment.WithVariant(Subject).Settings, scheme);
         bool Reads(string key) => key == Flag.Shards.Key ? plain.Settings.HasAreaShards : scheme.Reads(key);
         bool IsValid(string[] names) => Resolve(Give(rival, subject, names)) is not null;
         string[] read = [.. ListKeys(subject).Where(name => Flag.GetKeys(name).Any(Reads))];

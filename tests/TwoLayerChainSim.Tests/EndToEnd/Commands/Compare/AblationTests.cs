@@ -41,6 +41,16 @@ public class AblationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    public void Isolated_shards_divide_the_chain_of_a_rival_too()
+    {
+        var question = $"compare {Slow.Replace("16", "32")} --sites 8 --designs flchain";
+        var reply = Ask($"{question} --variant Mine:~scheme=two-layer,gmuc.shards=2 --ablation");
+        var plain = Ask($"{question} --variant Same:~scheme=flchain,shards=2");
+
+        Assert.Equal(Delay(plain, "same"), Delay(reply, "flchain-with-shards"));
+    }
+
+    [Fact]
     public void A_variant_of_a_file_is_taken_apart_and_the_stored_configuration_repeats_that()
     {
         var file = Path.Combine(Directory.CreateDirectory(scratch.NewFolder()).FullName, "mine.yaml");
