@@ -266,9 +266,11 @@ internal sealed class Explainer(
             return found;
         }
 
-        var window = RecoveryWindow.Simulate(scenario, change => Execute(change, cancellation));
+        EndedRun Run(RunChange change) => Execute(change, cancellation);
+        var window = RecoveryWindow.Simulate(scenario, Run);
+        var dated = RecoveryWindow.DateEpisodes(scenario, own.Reports, Run);
         return window.AddOtherFaults(
-            scenario, own.Reports, phases => (window.Onset, [.. phases.Select(_ => window.Rotation)]));
+            scenario, dated, phases => (window.Onset, [.. phases.Select(_ => window.Rotation)]));
     }
 
     /// <summary>Gives a world the faults behind the mean delay.</summary>

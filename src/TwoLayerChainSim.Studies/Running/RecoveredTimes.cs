@@ -20,6 +20,9 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
     private Measurement[] _means = [];
     private Recovery? _recovery;
 
+    /// <summary>True if the devices' conditions change with time, so that other episodes would meet others.</summary>
+    private bool _followsTraces;
+
     private ResolvedScenario Scenario => planned.Scenario;
 
     /// <summary>Estimates the processor seconds of a rotation that the asked episodes cannot hold.</summary>
@@ -109,8 +112,10 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
     private EndedRun MeasureLongerRun(RunFactory factory, Action<double> addProgress, CancellationToken cancellation)
     {
         SchemeRun Create(RunChange change) => factory.Create(planned.Key.Replication, change: change);
-        var window = RecoveryWindow.Simulate(Scenario, change => EndedRun.Execute(Create(change), cancellation));
-        window = window.AddOtherFaults(Scenario, asked.Where(one => one.Episode > planned.WarmUpEpisodes), Schedule);
+        EndedRun Execute(RunChange change) => EndedRun.Execute(Create(change), cancellation);
+        var window = RecoveryWindow.Simulate(Scenario, Execute);
+        var dated = RecoveryWindow.DateEpisodes(Scenario, asked, Execute);
+        window = window.AddOtherFaults(Scenario, dated.Where(one => one.Episode > planned.WarmUpEpisodes), Schedule);
         var run = Create(new(window.LastEpisode, window.Apply));
         var workPerEpisode = EstimateWork(planned) / (run.Episodes * run.Tasks.Count);
         run.EpisodeCompleted += _ => addProgress(workPerEpisode);
@@ -134,25 +139,57 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
         }
     }
 
-    /// <summary>Counts each episode that has all lasting faults with the mean time of its phase.</summary>
+    /// <summary>Counts each episode that has all lasting faults with its time in a long operation.</summary>
     private IEnumerable<Measurement> MeasureTimesToTargets()
     {
         return AccuracyTarget.Measure(asked, Scenario, GetSeconds);
 
         double GetSeconds(EpisodeReport report) =>
-            (IsTypical(report) ? FindMean(report) : null) ?? report.Delay.Total.TotalSeconds;
-
-        // No mean stands for an episode with a fault that the long operation leaves out.
-        bool IsTypical(EpisodeReport report) =>
-            LastingFaults.List(Scenario).All(fault => RecoveryWindow.Touches(fault, report))
-            && !LastingFaults.ListPassing(Scenario).Any(fault => RecoveryWindow.Touches(fault, report))
-            && LastingFaults.ListOthers(Scenario).All(fault => fault.Kind.LastsEpisodes
-                || RecoveryWindow.Touches(fault, report) == RecoveryWindow.Covers(fault, report));
-
-        double? FindMean(EpisodeReport report) => _phases!
-            .FirstOrDefault(phase => report.Episode <= phase.Asked.Last, _phases![^1]).Means
-            .FirstOrDefault(mean => mean.Metric == Metrics.Delay && mean.Task == $"{report.Task}").Value;
+            !HasLastingFaults(report) || HasOneOffFault(report) ? report.Delay.Total.TotalSeconds
+            : _followsTraces ? ReplaceVote(report).Delay.Total.TotalSeconds
+            : FindMean(Metrics.Delay, report) ?? report.Delay.Total.TotalSeconds;
     }
+
+    private bool HasLastingFaults(EpisodeReport report) =>
+        LastingFaults.List(Scenario).All(fault => RecoveryWindow.Touches(fault, report));
+
+    /// <summary>Returns whether an episode has a fault that the long operation leaves out.</summary>
+    private bool HasOneOffFault(EpisodeReport report) =>
+        LastingFaults.ListPassing(Scenario).Any(fault => RecoveryWindow.Touches(fault, report))
+        || LastingFaults.ListOthers(Scenario).Any(fault => !fault.Kind.LastsEpisodes
+            && RecoveryWindow.Touches(fault, report) != RecoveryWindow.Covers(fault, report));
+
+    /// <summary>Returns a metric's mean in the task and the phase of one of the user's episodes.</summary>
+    private double? FindMean(Metric metric, EpisodeReport report) => _phases!
+        .FirstOrDefault(phase => report.Episode <= phase.Asked.Last, _phases![^1]).Means
+        .FirstOrDefault(mean => mean.Metric == metric && mean.Task == $"{report.Task}").Value;
+
+    /// <summary>Gives one of the user's episodes the mean time that the global chain takes in its phase.</summary>
+    private EpisodeReport ReplaceVote(EpisodeReport report)
+    {
+        var (delay, effort) = (report.Delay, report.Effort);
+        var seconds = FindMean(GlobalChain, report) ?? delay.GlobalChain.TotalSeconds;
+        var joules = effort.WaitingWatts * (seconds - delay.GlobalChain.TotalSeconds);
+        return report with
+        {
+            Delay = delay with { GlobalChain = SimDuration.FromSeconds(seconds) },
+            Effort = effort with { DeviceEnergyJoules = effort.DeviceEnergyJoules + joules },
+        };
+    }
+
+    /// <summary>Measures the user's episodes, so that all protocols meet the same part of the traces.</summary>
+    private IEnumerable<Measurement> MeasureAlongTraces(SchemeRun run)
+    {
+        EpisodeReport[] usual = [.. asked.Where(one => one.Episode > planned.WarmUpEpisodes && !HasOneOffFault(one))];
+        var onset = Array.Find(asked, HasLastingFaults)?.Episode;
+        EpisodeReport[] later = [.. usual.Where(report => report.Episode > onset)];
+        var ofTasks = Measurement.Collect([.. (later.Length > 0 ? later : usual).Select(ReplaceVote)]);
+        return TaskMetrics.AddTotals(run, [.. ofTasks.Where(IsReplaced)]);
+    }
+
+    private static bool IsReplaced(Measurement one) =>
+        one is { Episode: null, Metric: Metric<EpisodeReport> { HasMean: true } }
+        && TaskMetrics.DependsOnTimeouts(one.Metric);
 
     private void Measure(EndedRun ended, RecoveryWindow window, bool isOwn)
     {
@@ -168,7 +205,12 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
             let value = total == 0 ? null : parts.Sum(part => part.Value * (part.Weight / total))
             select new Measurement(parts.Key.Metric, value, Task: parts.Key.Task);
         var latencies = hasTransactions ? Measurement.Collect(LoadMetrics.All, run.Load!) : [];
-        _means = [.. weighted, .. latencies.Where(one => one.Metric.Unit == "s")];
+
+        // Unequal tasks share only some of their episodes, which the user's run does not list.
+        _followsTraces = run.World.Options is { Load.HasUnequalTasks: false } world
+            && (world.DeviceTraces ?? world.MeasuredRates) is not null;
+        var means = (_followsTraces ? MeasureAlongTraces(run) : []).UnionBy(weighted, one => (one.Metric, one.Task));
+        _means = [.. means, .. latencies.Where(one => one.Metric.Unit == "s")];
 
         // In a rotation, the timeouts of the onset recur.
         var oneOff = Scenario.RotatesLeaders ? 0 : Select(_phases[0].Means, GlobalChain).Max(mean => reports
@@ -183,8 +225,7 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
             .. TaskMetrics.Collect(run, reports, window.WarmUp, report =>
                     (report.Episode > timed.After || timed.After == window.WarmUp)
                     && (report.Episode <= timed.Last || timed.Last == window.LastEpisode))
-                .Where(one => one is { Episode: null, Metric: Metric<EpisodeReport> { HasMean: true } })
-                .Where(one => TaskMetrics.DependsOnTimeouts(one.Metric)),
+                .Where(IsReplaced),
         ];
 
         static IEnumerable<Measurement> Select(Measurement[] means, Metric metric) =>

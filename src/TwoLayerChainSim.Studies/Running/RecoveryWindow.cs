@@ -51,6 +51,19 @@ internal sealed record RecoveryWindow(FaultPlan Faults, int Onset, int Rotation)
         return Examine(scenario, execute(new(lastOnset, world => world with { Faults = faults })));
     }
 
+    /// <summary>Returns the episodes whose times decide what the other faults hit.</summary>
+    /// <remarks>They have no faults of sites, whose timeouts would move each protocol's clock differently.</remarks>
+    public static IReadOnlyList<EpisodeReport> DateEpisodes(
+        ResolvedScenario scenario, IReadOnlyList<EpisodeReport> asked, Func<RunChange, EndedRun> execute)
+    {
+        var world = scenario.Settings.World;
+        var others = ImmutableArray.CreateRange(
+            world.Faults.Faults, fault => fault.HitsSites(world.MecNodes) ? fault with { LastEpisode = 0 } : fault);
+        return LastingFaults.ListOthers(scenario).All(fault => fault.Window == FaultWindow.Always)
+            ? asked
+            : execute(new(scenario.Settings.Episodes, options => options with { Faults = new(others) })).Reports;
+    }
+
     /// <summary>Returns whether a fault acts on a whole episode.</summary>
     public static bool Covers(FaultSpec fault, EpisodeReport report)
     {

@@ -33,6 +33,7 @@ internal sealed class EffortMeter(SimulatedWorld world, IReadOnlyList<int> devic
             energy.MecJoules)
         {
             LedgerBits = traffic.LedgerBits,
+            WaitingWatts = energy.IdleWatts * awakeDevices,
         };
     }
 

@@ -161,6 +161,9 @@ public sealed record Effort(
 {
     /// <summary>Bits that the episode added to the ledgers, for one copy of each ledger.</summary>
     internal long LedgerBits { get; init; }
+
+    /// <summary>The power that all devices draw while they wait for the global chain.</summary>
+    internal double WaitingWatts { get; init; }
 }
 
 /// <summary>The counts of devices, updates and consensus events in an episode.</summary>

@@ -163,6 +163,39 @@ public class LongOperationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    public void An_election_does_not_move_a_timed_slowdown()
+    {
+        double Measure(string protocol) => Ask($"run --sites 16 --devices 32 --consensus {protocol} {Timed} "
+            + "--set faults=[{kind:~mec-down,nodes:~[0],from-episode:~2},"
+            + "{kind:~slow-device,fraction:~1,factor:~20,start:~1.5~s}]").Measure("delay");
+
+        Assert.InRange(Measure("hotstuff") - Measure("pbft"), 0, 2 * Timeout / 16);
+    }
+
+    [Fact]
+    public void All_protocols_meet_the_same_part_of_the_traces()
+    {
+        var hotStuff = RunWithTraces("hotstuff", "0,0.5,5", "40,20,100", "3600,20,100");
+        var pbft = RunWithTraces("pbft", "0,0.5,5", "40,20,100", "3600,20,100");
+
+        Assert.InRange(hotStuff.Measure("delay") / pbft.Measure("delay"), 1, 1.35);
+    }
+
+    [Theory]
+    [InlineData("delay")]
+    [InlineData("energy")]
+    public void The_mean_along_steady_traces_is_that_of_a_whole_rotation(string metric)
+    {
+        string[] steady = ["0,20,100", "3600,20,100"];
+
+        var rotation = RunWithTraces("hotstuff --episodes 18", steady).ReadRows("metrics.csv")
+            .Where(row => row["metric"] == metric && row["episode"] is not ("" or "1" or "2"))
+            .Average(row => double.Parse(row["value"]));
+
+        Assert.InRange(RunWithTraces("hotstuff", steady).Measure(metric) / rotation, 0.97, 1.03);
+    }
+
+    [Fact]
     public void Why_names_a_slowdown_that_is_in_the_mean() => Assert.Contains(
         "without the fault slow-device",
         Ask($"why --sites 4 --devices 16 --crashed 1 --consensus hotstuff {Timed} "
@@ -178,6 +211,21 @@ public class LongOperationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             + $"--episodes {episodes} --set faults=[{{kind:~loss,probability:~{loss},fraction:~1,layer:~global}}]");
 
         Assert.Equal(stops, run.Text.Contains("Two-layer stopped"));
+    }
+
+    /// <param name="rows">The time, the uplink and the downlink of each site.</param>
+    private CommandReply RunWithTraces(string protocol, params string[] rows)
+    {
+        var (network, traces) = (scratch.NewFolder() + ".csv", scratch.NewFolder() + ".csv");
+        var sites = Enumerable.Range(10, 16).ToArray();
+        File.WriteAllLines(network, ["name,lat,lon", .. sites.Select(site => $"Site{site},48.2,16.{site}")]);
+        File.WriteAllLines(traces,
+        [
+            "device_id,time (s),uplink (Mbit/s),downlink (Mbit/s)",
+            .. sites.SelectMany(_ => rows, (site, row) => $"Site{site},{row}"),
+        ]);
+        return Ask(
+            $"run --network {network} --traces {traces} --devices 32 --crashed 1 {Timed} --consensus {protocol}");
     }
 
     private CommandReply Ask(string command) => CommandReply.Ask(command, scratch.NewFolder());
