@@ -17,11 +17,11 @@ internal static class TaskMetrics
             : [];
 
     /// <summary>Measures the episodes, and adds the totals of concurrent tasks.</summary>
-    /// <param name="isIncluded">Selects some of the episodes; null for all.</param>
+    /// <param name="choose">Returns an episode as it should count, or null to leave it out. Optional.</param>
     public static IEnumerable<Measurement> Collect(
         SchemeRun run, IReadOnlyList<EpisodeReport> reports, int warmUpEpisodes,
-        Func<EpisodeReport, bool>? isIncluded = null) =>
-            AddTotals(run, [.. MeasureTasks(run, reports, warmUpEpisodes, isIncluded ?? (_ => true))]);
+        Func<EpisodeReport, EpisodeReport?>? choose = null) =>
+            AddTotals(run, [.. MeasureTasks(run, reports, warmUpEpisodes, choose ?? (report => report))]);
 
     /// <summary>Adds the amounts of the whole deployment, which have neither a task nor an episode.</summary>
     /// <remarks>Cooperating shards count as tasks. Tasks that follow each other have no total.</remarks>
@@ -69,10 +69,11 @@ internal static class TaskMetrics
     /// <remarks>Those of amounts are over the reported episodes, so that they agree with devices.csv.</remarks>
     /// <returns>The measurements, with the times of the largest of unequal tasks as the run's.</returns>
     private static IEnumerable<Measurement> MeasureTasks(
-        SchemeRun run, IReadOnlyList<EpisodeReport> reports, int warmUpEpisodes, Func<EpisodeReport, bool> isIncluded)
+        SchemeRun run, IReadOnlyList<EpisodeReport> reports, int warmUpEpisodes,
+        Func<EpisodeReport, EpisodeReport?> choose)
     {
         IEnumerable<Measurement> Measure(IEnumerable<EpisodeReport> some, int warmUp) =>
-            Measurement.Collect([.. some.Where(isIncluded)], warmUp);
+            Measurement.Collect([.. some.Select(choose).OfType<EpisodeReport>()], warmUp);
 
         var ofEpisodes = Measure(reports, warmUpEpisodes).Concat(MeasureJointStorage(run));
         if (run.Load?.TimedEpisodes is not [_, ..] timed)

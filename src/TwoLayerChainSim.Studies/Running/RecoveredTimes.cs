@@ -6,8 +6,10 @@ namespace TwoLayerChainSim.Studies.Running;
 
 /// <summary>The mean times and energies under lasting faults: after their onset, and over whole rotations.</summary>
 /// <param name="asked">The episodes that the user asked for.</param>
+/// <param name="askedRun">The run of those episodes.</param>
 /// <param name="hasTransactions">True if single transactions have a latency, which needs a longer warm-up.</param>
-internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, bool hasTransactions)
+internal sealed class RecoveredTimes(
+    PlannedRun planned, EpisodeReport[] asked, SchemeRun askedRun, bool hasTransactions)
 {
     /// <summary>The episodes after the onset in which a chain works off its queue of transactions.</summary>
     private const int BacklogEpisodes = 2;
@@ -20,10 +22,9 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
     private Measurement[] _means = [];
     private Recovery? _recovery;
 
-    /// <summary>True if the devices' conditions change with time, so that other episodes would meet others.</summary>
-    private bool _followsTraces;
-
     private ResolvedScenario Scenario => planned.Scenario;
+
+    private bool HasTraces => (askedRun.World.Options.DeviceTraces ?? askedRun.World.Options.MeasuredRates) is not null;
 
     /// <summary>Estimates the processor seconds of a rotation that the asked episodes cannot hold.</summary>
     public static double EstimateWork(PlannedRun planned)
@@ -49,7 +50,7 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
         }
 
         var hasTransactions = own.Run.Load is { Transactions: not null };
-        var times = new RecoveredTimes(planned, [.. own.Reports], hasTransactions);
+        var times = new RecoveredTimes(planned, [.. own.Reports], own.Run, hasTransactions);
         if (!hasTransactions && RecoveryWindow.FindOwn(planned.Scenario, own, planned.WarmUpEpisodes) is { } window)
         {
             times.Measure(own, window, isOwn: true);
@@ -146,7 +147,7 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
 
         double GetSeconds(EpisodeReport report) =>
             !HasLastingFaults(report) || HasOneOffFault(report) ? report.Delay.Total.TotalSeconds
-            : _followsTraces ? ReplaceVote(report).Delay.Total.TotalSeconds
+            : HasTraces ? ReplaceVote(report).Delay.Total.TotalSeconds
             : FindMean(Metrics.Delay, report) ?? report.Delay.Total.TotalSeconds;
     }
 
@@ -178,13 +179,15 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
     }
 
     /// <summary>Measures the user's episodes, so that all protocols meet the same part of the traces.</summary>
-    private IEnumerable<Measurement> MeasureAlongTraces(SchemeRun run)
+    private IEnumerable<Measurement> MeasureAlongTraces()
     {
-        EpisodeReport[] usual = [.. asked.Where(one => one.Episode > planned.WarmUpEpisodes && !HasOneOffFault(one))];
+        // Without an episode after the onset, the earlier ones stand in.
         var onset = Array.Find(asked, HasLastingFaults)?.Episode;
-        EpisodeReport[] later = [.. usual.Where(report => report.Episode > onset)];
-        var ofTasks = Measurement.Collect([.. (later.Length > 0 ? later : usual).Select(ReplaceVote)]);
-        return TaskMetrics.AddTotals(run, [.. ofTasks.Where(IsReplaced)]);
+        var skipped = onset < asked.Max(report => report.Episode) ? onset.Value : 0;
+        return TaskMetrics.Collect(askedRun, asked, planned.WarmUpEpisodes, Choose).Where(IsReplaced);
+
+        EpisodeReport? Choose(EpisodeReport report) =>
+            report.Episode > skipped && !HasOneOffFault(report) ? ReplaceVote(report) : null;
     }
 
     private static bool IsReplaced(Measurement one) =>
@@ -205,11 +208,7 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
             let value = total == 0 ? null : parts.Sum(part => part.Value * (part.Weight / total))
             select new Measurement(parts.Key.Metric, value, Task: parts.Key.Task);
         var latencies = hasTransactions ? Measurement.Collect(LoadMetrics.All, run.Load!) : [];
-
-        // Unequal tasks share only some of their episodes, which the user's run does not list.
-        _followsTraces = run.World.Options is { Load.HasUnequalTasks: false } world
-            && (world.DeviceTraces ?? world.MeasuredRates) is not null;
-        var means = (_followsTraces ? MeasureAlongTraces(run) : []).UnionBy(weighted, one => (one.Metric, one.Task));
+        var means = (HasTraces ? MeasureAlongTraces() : []).UnionBy(weighted, one => (one.Metric, one.Task));
         _means = [.. means, .. latencies.Where(one => one.Metric.Unit == "s")];
 
         // In a rotation, the timeouts of the onset recur.
@@ -220,11 +219,13 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
         _recovery = new(window.LastEpisode - window.WarmUp, isOwn, seconds, Math.Max(0, oneOff ?? 0));
 
         // The last phase includes the further episodes of a fast task.
+        bool IsIn(RecoveryWindow.Episodes timed, int episode) =>
+            (episode > timed.After || timed.After == window.WarmUp)
+            && (episode <= timed.Last || timed.Last == window.LastEpisode);
+
         Measurement[] MeasurePhase(RecoveryWindow.Episodes timed) =>
         [
-            .. TaskMetrics.Collect(run, reports, window.WarmUp, report =>
-                    (report.Episode > timed.After || timed.After == window.WarmUp)
-                    && (report.Episode <= timed.Last || timed.Last == window.LastEpisode))
+            .. TaskMetrics.Collect(run, reports, window.WarmUp, report => IsIn(timed, report.Episode) ? report : null)
                 .Where(IsReplaced),
         ];
 
