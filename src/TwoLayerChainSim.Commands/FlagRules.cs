@@ -50,7 +50,9 @@ internal static class FlagRules
     /// <exception cref="InputException">The file of the question is invalid, or leaves no link to its rate.</exception>
     public static void CheckNetwork(Question question, ResolvedScenario draft)
     {
-        if (question.Has(Flag.Backhaul) && BackboneFile.CountUnratedLinks(draft) == 0)
+        // The count reads the file, so an invalid network is refused here even without a rate.
+        var namesLinks = question.Has(Flag.Network) || question.Has(Flag.Backhaul);
+        if (namesLinks && BackboneFile.CountUnratedLinks(draft) == 0 && question.Has(Flag.Backhaul))
         {
             throw new InputException(
                 $"--backhaul has no effect, because {Path.GetFileName(draft.Settings.World.BackboneFile)} gives every "

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using TwoLayerChainSim.Tests.Cli;
 
 namespace TwoLayerChainSim.Tests.EndToEnd;
 
@@ -71,6 +72,19 @@ public class LongOperationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         File.WriteAllText(network, "from,to,rate,latency\nA,B,1 Gbit/s,1 ms\nB,C,1 Gbit/s,1 ms\nC,D,1 Gbit/s,1 ms\n");
 
         Assert.Contains("--backhaul has no effect", Ask($"{command} --network {network} --devices 8").Result.Error);
+    }
+
+    [Fact]
+    public void No_scenario_is_written_for_an_invalid_network()
+    {
+        using var cli = new CliRunner();
+        var network = scratch.NewFolder() + ".csv";
+        File.WriteAllText(network, "from,to,rate (Mbit/s)\nA,B,fast\nB,C,10\n");
+
+        var result = cli.Run("new", "mine", "--network", network);
+
+        Assert.Equal(2, result.ExitCode);
+        Assert.Contains(":2: rate (Mbit/s) is 'fast'", result.Error);
     }
 
     [Fact]
