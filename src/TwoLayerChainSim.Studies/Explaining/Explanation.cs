@@ -261,16 +261,9 @@ internal sealed class Explainer(
             return null;
         }
 
-        if (RecoveryWindow.FindOwn(scenario, own) is { } found)
-        {
-            return found;
-        }
-
-        EndedRun Run(RunChange change) => Execute(change, cancellation);
-        var window = RecoveryWindow.Simulate(scenario, Run);
-        var dated = RecoveryWindow.DateEpisodes(scenario, own.Reports, Run);
-        return window.AddOtherFaults(
-            scenario, dated, phases => (window.Onset, [.. phases.Select(_ => window.Rotation)]));
+        return RecoveryWindow.FindOwn(scenario, own) ?? RecoveryWindow.Simulate(
+            scenario, own.Reports, change => Execute(change, cancellation),
+            schedule: (window, phases) => (window.Onset, [.. phases.Select(_ => window.Rotation)]));
     }
 
     /// <summary>Gives a world the faults behind the mean delay.</summary>

@@ -114,30 +114,28 @@ internal sealed class RecoveredTimes(
     {
         SchemeRun Create(RunChange change) => factory.Create(planned.Key.Replication, change: change);
         EndedRun Execute(RunChange change) => EndedRun.Execute(Create(change), cancellation);
-        var window = RecoveryWindow.Simulate(Scenario, Execute);
-        var dated = RecoveryWindow.DateEpisodes(Scenario, asked, Execute);
-        window = window.AddOtherFaults(Scenario, dated.Where(one => one.Episode > planned.WarmUpEpisodes), Schedule);
+        var window = RecoveryWindow.Simulate(Scenario, asked, Execute, Schedule, planned.WarmUpEpisodes);
         var run = Create(new(window.LastEpisode, window.Apply));
         var workPerEpisode = EstimateWork(planned) / (run.Episodes * run.Tasks.Count);
         run.EpisodeCompleted += _ => addProgress(workPerEpisode);
         var longer = EndedRun.Execute(run, cancellation);
         Measure(longer, window, isOwn: false);
         return longer;
+    }
 
-        (int WarmUp, int[] Timed) Schedule(int[] phases)
+    private (int WarmUp, int[] Timed) Schedule(RecoveryWindow window, int[] phases)
+    {
+        var warmUp = Math.Max(window.Onset, planned.WarmUpEpisodes);
+        if (!hasTransactions)
         {
-            var warmUp = Math.Max(window.Onset, planned.WarmUpEpisodes);
-            if (!hasTransactions)
-            {
-                // With fewer episodes than the user's, the mean would be less precise than asked.
-                return (warmUp, [.. phases.Select(window.RoundUp)]);
-            }
-
-            // The latency is one mean over the time after the warm-up of the sites, which must cover the onset.
-            var least = LastingFaults.TimedPerWarmUp * (warmUp + BacklogEpisodes);
-            var timed = window.Scale(phases, Math.Max(least, phases.Sum()));
-            return (timed.Sum() / LastingFaults.TimedPerWarmUp, timed);
+            // With fewer episodes than the user's, the mean would be less precise than asked.
+            return (warmUp, [.. phases.Select(window.RoundUp)]);
         }
+
+        // The latency is one mean over the time after the warm-up of the sites, which must cover the onset.
+        var least = LastingFaults.TimedPerWarmUp * (warmUp + BacklogEpisodes);
+        var timed = window.Scale(phases, Math.Max(least, phases.Sum()));
+        return (timed.Sum() / LastingFaults.TimedPerWarmUp, timed);
     }
 
     /// <summary>Counts each episode that has all lasting faults with its time in a long operation.</summary>

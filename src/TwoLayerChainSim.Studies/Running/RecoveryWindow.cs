@@ -43,25 +43,19 @@ internal sealed record RecoveryWindow(FaultPlan Faults, int Onset, int Rotation)
         return timed > 0 ? window with { Phases = [phase] } : null;
     }
 
-    /// <summary>Runs the lasting faults alone, up to their onset. The window has no phases yet.</summary>
-    public static RecoveryWindow Simulate(ResolvedScenario scenario, Func<RunChange, EndedRun> execute)
+    /// <summary>Lays out a further run, after a short one that shows the onset and the rotation.</summary>
+    /// <param name="asked">The episodes of the user's run.</param>
+    /// <param name="schedule">Returns the warm-up, and the timed episodes for phases of the given lengths.</param>
+    public static RecoveryWindow Simulate(
+        ResolvedScenario scenario, IReadOnlyList<EpisodeReport> asked, Func<RunChange, EndedRun> execute,
+        Func<RecoveryWindow, int[], (int WarmUp, int[] Timed)> schedule, int warmUpEpisodes = 0)
     {
         var faults = LastingFaults.Settle(scenario);
         var lastOnset = faults.ListLasting(scenario.Settings.World.MecNodes).Max(fault => fault.FirstEpisode);
-        return Examine(scenario, execute(new(lastOnset, world => world with { Faults = faults })));
-    }
-
-    /// <summary>Returns the episodes whose times decide what the other faults hit.</summary>
-    /// <remarks>They have no faults of sites, whose timeouts would move each protocol's clock differently.</remarks>
-    public static IReadOnlyList<EpisodeReport> DateEpisodes(
-        ResolvedScenario scenario, IReadOnlyList<EpisodeReport> asked, Func<RunChange, EndedRun> execute)
-    {
-        var world = scenario.Settings.World;
-        var others = ImmutableArray.CreateRange(
-            world.Faults.Faults, fault => fault.HitsSites(world.MecNodes) ? fault with { LastEpisode = 0 } : fault);
-        return LastingFaults.ListOthers(scenario).All(fault => fault.Window == FaultWindow.Always)
-            ? asked
-            : execute(new(scenario.Settings.Episodes, options => options with { Faults = new(others) })).Reports;
+        var window = Examine(scenario, execute(new(lastOnset, world => world with { Faults = faults })));
+        var counted = DateEpisodes(scenario, asked, execute)
+            .Where(report => report.Episode > warmUpEpisodes && report.Episode <= scenario.Settings.Episodes);
+        return window.AddOtherFaults(scenario.Settings.World, [.. counted], schedule);
     }
 
     /// <summary>Returns whether a fault acts on a whole episode.</summary>
@@ -76,14 +70,23 @@ internal sealed record RecoveryWindow(FaultPlan Faults, int Onset, int Rotation)
     public static bool Touches(FaultSpec fault, EpisodeReport report) =>
         fault.MayBeOn(report.Episode, report.EndedAt - report.Delay.Total, report.EndedAt);
 
-    /// <summary>Adds the faults that hit no sites. Each phase of the user's run gets whole rotations.</summary>
-    /// <param name="asked">The episodes of that run after its warm-up.</param>
-    /// <param name="schedule">Returns the warm-up, and the timed episodes for phases of the given lengths.</param>
-    public RecoveryWindow AddOtherFaults(
-        ResolvedScenario scenario, IEnumerable<EpisodeReport> asked, Func<int[], (int WarmUp, int[] Timed)> schedule)
+    /// <summary>Rounds a number of episodes up to whole rotations.</summary>
+    public int RoundUp(int episodes) => Rotation * Rounding.Up((double)episodes / Rotation);
+
+    /// <summary>Returns whole rotations in proportion to some lengths, with at least a number of episodes.</summary>
+    public int[] Scale(int[] lengths, int least)
     {
-        var world = scenario.Settings.World;
-        EpisodeReport[] counted = [.. asked.Where(report => report.Episode <= scenario.Settings.Episodes)];
+        var unit = (int)Euclid.GreatestCommonDivisor([.. lengths.Select(length => (long)length)]);
+        var perUnit = RoundUp(Rounding.Up((double)least * unit / lengths.Sum()));
+        return [.. lengths.Select(length => length / unit * perUnit)];
+    }
+
+    public WorldOptions Apply(WorldOptions world) => world with { Faults = Faults };
+
+    /// <summary>Adds the faults that hit no sites. Each phase of the user's run gets whole rotations.</summary>
+    private RecoveryWindow AddOtherFaults(
+        WorldOptions world, EpisodeReport[] counted, Func<RecoveryWindow, int[], (int WarmUp, int[] Timed)> schedule)
+    {
         var spans = world.Faults.Faults
             .Select(fault => FindSpan(fault.HitsSites(world.MecNodes) ? [] : counted.Where(one => Covers(fault, one))))
             .ToArray();
@@ -93,7 +96,7 @@ internal sealed record RecoveryWindow(FaultPlan Faults, int Onset, int Rotation)
                 .SelectMany(span => new[] { span.After, span.Last }).Distinct().Order(),
         ];
         Episodes[] parts = [.. bounds.Zip(bounds.Skip(1), (after, last) => new Episodes(after, last))];
-        var (end, timed) = schedule([.. parts.Select(part => part.Count)]);
+        var (end, timed) = schedule(this, [.. parts.Select(part => part.Count)]);
         ImmutableArray<Phase> phases =
             [.. parts.Zip(timed, (part, count) => new Phase(part, Timed: new(end, end += count)))];
         return this with { Faults = new([.. Faults.Faults.Select(Stretch)]), Phases = phases };
@@ -109,18 +112,21 @@ internal sealed record RecoveryWindow(FaultPlan Faults, int Onset, int Rotation)
             };
     }
 
-    /// <summary>Rounds a number of episodes up to whole rotations.</summary>
-    public int RoundUp(int episodes) => Rotation * Rounding.Up((double)episodes / Rotation);
-
-    /// <summary>Returns whole rotations in proportion to some lengths, with at least a number of episodes.</summary>
-    public int[] Scale(int[] lengths, int least)
+    /// <summary>Returns the episodes whose times decide what the other faults hit.</summary>
+    /// <remarks>They have no faults of sites, whose timeouts would move each protocol's clock differently.</remarks>
+    private static IReadOnlyList<EpisodeReport> DateEpisodes(
+        ResolvedScenario scenario, IReadOnlyList<EpisodeReport> asked, Func<RunChange, EndedRun> execute)
     {
-        var unit = (int)Euclid.GreatestCommonDivisor([.. lengths.Select(length => (long)length)]);
-        var perUnit = RoundUp(Rounding.Up((double)least * unit / lengths.Sum()));
-        return [.. lengths.Select(length => length / unit * perUnit)];
-    }
+        if (LastingFaults.ListOthers(scenario).All(fault => fault.Window == FaultWindow.Always))
+        {
+            return asked;
+        }
 
-    public WorldOptions Apply(WorldOptions world) => world with { Faults = Faults };
+        var world = scenario.Settings.World;
+        var others = ImmutableArray.CreateRange(
+            world.Faults.Faults, fault => fault.HitsSites(world.MecNodes) ? fault with { LastEpisode = 0 } : fault);
+        return execute(new(scenario.Settings.Episodes, options => options with { Faults = new(others) })).Reports;
+    }
 
     private static RecoveryWindow Examine(ResolvedScenario scenario, EndedRun ended)
     {
