@@ -200,10 +200,7 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
     private PlanLever CreateShorterTimeout()
     {
         const string Key = "consensus.view-timeout";
-        var current = scenario[Key].Value.Number;
-        var timeouts = scenario.Settings.Plan.Outages > 0 ? ListRoundNumbers(start: current, end: current / 10) : [];
-        var steps = timeouts.Where(seconds => seconds < current)
-            .Select(seconds => CreateStep(Key, seconds, Invariant($"a leader timeout of {seconds} s"), "s"));
+        var steps = scenario.Settings.Plan.Outages > 0 ? ListShorterTimes(Key, "a leader timeout", maxDivisor: 10) : [];
 
         // Under a load, a failed site's turn comes every few blocks, so a short timeout alone does not help.
         if (_world.Transactions.Total > 0 && scenario.RotatesLeaders)
@@ -217,10 +214,16 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
     private PlanLever CreateShorterPeriod()
     {
         const string Key = "consensus.block-period";
-        var current = scenario.Uses(Key) && !PlanStudy.IsVaried(scenario, Key) ? scenario[Key].Value.Number : 0;
-        var steps = ListRoundNumbers(start: current, end: current / 100).Where(seconds => seconds < current)
-            .Select(seconds => CreateStep(Key, seconds, Invariant($"a block period of {seconds} s"), "s"));
+        var applies = scenario.Uses(Key) && !PlanStudy.IsVaried(scenario, Key);
+        var steps = applies ? ListShorterTimes(Key, "a block period", maxDivisor: 100) : [];
         return new PlanLever("block-period", [.. steps]) { AffectsLearning = false };
+    }
+
+    private IEnumerable<PlanVariation> ListShorterTimes(string key, string noun, double maxDivisor)
+    {
+        var current = scenario[key].Value.Number;
+        return ListRoundNumbers(start: current, end: current / maxDivisor).Where(seconds => seconds < current)
+            .Select(seconds => CreateStep(key, seconds, Invariant($"{noun} of {seconds} s"), "s"));
     }
 
     /// <summary>Creates the lever whose only step is the other chain, unless the plan varies the scheme.</summary>
