@@ -11,6 +11,7 @@ internal static class Counterparts
 {
     private const string AtEdgeKey = "aggregation.at-edge";
     private const string ChannelKey = "flchain.consensus";
+    private const string LayoutKey = "gmuc.chains";
     private const string SiteMeans = "aggregate";
 
     private static readonly string[] Checks = ["aggregation.check", "two-layer.quality-check"];
@@ -38,17 +39,7 @@ internal static class Counterparts
     public static Variant Translate(Variant variant, ScenarioSettings settings, SchemeEntry other)
     {
         var own = SchemeCatalog.Find(settings.Scheme);
-        variant = variant with { Changes = [.. variant.Changes.Select(TranslateOne)] };
-
-        // Isolated shards leave each channel of FLchain on all sites. Only areas divide it.
-        var shards = variant.Changes.FirstOrDefault(change => change.Key.Path == Flag.Shards.Key);
-        var needsAreas = other.Reads(ChannelKey) && !own.Reads(ChannelKey)
-            && settings.World is { Load.Tasks: 0, Gmuc.Strategy: ShardStrategy.Isolation };
-        return shards is null || !needsAreas ? variant : variant with
-        {
-            Changes = variant.Changes.Remove(shards),
-            Flags = variant.Flags.Add(new(Flag.Shards.Name, shards.Value.Yaml, $"{shards.Origin}")),
-        };
+        return variant with { Changes = [.. variant.Changes.Select(TranslateOne)] };
 
         ResolvedValue TranslateOne(ResolvedValue change)
         {
@@ -66,6 +57,23 @@ internal static class Counterparts
             };
             return ResolvedValue.State(ScenarioKeys.Get(path), value, change.Origin);
         }
+    }
+
+    /// <summary>Confines the channels of FLchain to the isolated shards that it has got from a variant.</summary>
+    /// <param name="settings">The settings of that variant.</param>
+    /// <remarks>A channel would otherwise span all sites, which the variant's chains do not.</remarks>
+    public static Variant ConfineChannels(Variant rival, ScenarioSettings settings, SchemeEntry scheme)
+    {
+        var shards = rival.Changes.FirstOrDefault(change => change.Key.Path == Flag.Shards.Key);
+        var isConfined = settings.World is { Load.Tasks: 0, Gmuc.Strategy: ShardStrategy.Isolation }
+            && settings.World is { Shards: > 1, HasUndividedChain: false };
+        if (shards is null || !isConfined || !scheme.Reads(ChannelKey))
+        {
+            return rival;
+        }
+
+        var areas = ResolvedValue.State(ScenarioKeys.Get(LayoutKey), Parse(LayoutKey, "area"), shards.Origin);
+        return rival with { Changes = [.. rival.Changes.Where(change => change.Key.Path != LayoutKey), areas] };
     }
 
     private static ScenarioValue Parse(string key, string text) =>

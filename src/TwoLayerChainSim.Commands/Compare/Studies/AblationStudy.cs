@@ -187,9 +187,13 @@ internal sealed class AblationStudy
         // One key may act, or be valid, only beside another, so all that the rival's scheme reads are tried together.
         var plain = _deployment.WithVariant(rival);
         var scheme = SchemeCatalog.Find(plain.Settings.Scheme);
-        var subject = Counterparts.Translate(Subject, _deployment.WithVariant(Subject).Settings, scheme);
+        var settings = _deployment.WithVariant(Subject).Settings;
+        var subject = Counterparts.Translate(Subject, settings, scheme);
+        Variant GiveKeys(string[] names) => names.Contains(Flag.Shards.Key)
+            ? Counterparts.ConfineChannels(Give(rival, subject, names), settings, scheme)
+            : Give(rival, subject, names);
         bool Reads(string key) => key == Flag.Shards.Key ? plain.Settings.HasAreaShards : scheme.Reads(key);
-        bool IsValid(string[] names) => Resolve(Give(rival, subject, names)) is not null;
+        bool IsValid(string[] names) => Resolve(GiveKeys(names)) is not null;
         string[] read = [.. ListKeys(subject).Where(name => Flag.GetKeys(name).Any(Reads))];
         if (!IsValid(read))
         {
@@ -197,7 +201,7 @@ internal sealed class AblationStudy
                 Array.Empty<string>(), (valid, name) => IsValid([.. valid, name]) ? [.. valid, name] : valid);
         }
 
-        var all = _deployment.WithVariant(Give(rival, subject, read));
+        var all = _deployment.WithVariant(GiveKeys(read));
         bool Changes(string key) => all.Uses(key) && all[key].Value.Yaml != plain[key].Value.Yaml;
         string[] given = [.. read.Where(name => Flag.GetKeys(name).Any(Changes) || !IsValid([.. read.Except([name])]))];
         var keys = given.Length switch
@@ -209,7 +213,7 @@ internal sealed class AblationStudy
         };
         return given.Length == 0
             ? new(rival, given, rival)
-            : new(rival, given, Add(Give(rival, subject, given), $"{rival.Name} with {keys}", rival));
+            : new(rival, given, Add(GiveKeys(given), $"{rival.Name} with {keys}", rival));
     }
 
     /// <summary>Gives a rival some of the subject's keys, in place of its own values for them.</summary>

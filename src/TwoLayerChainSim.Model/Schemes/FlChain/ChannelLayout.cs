@@ -13,7 +13,7 @@ internal static class ChannelLayout
 
     /// <summary>Returns whether each task has one channel of all MEC nodes.</summary>
     public static bool IsUndivided(WorldOptions world, FlChainMode mode) =>
-        !HasAreas(world, mode) && !Cooperates(world);
+        !HasAreas(world, mode) && !HasOwnShard(world);
 
     /// <summary>Returns the number of validators of the smallest channel.</summary>
     public static int CountMembers(WorldOptions world, FlChainMode mode) =>
@@ -31,7 +31,7 @@ internal static class ChannelLayout
     {
         if (!HasAreas(world.Options, options.Mode))
         {
-            return Cooperates(world.Options)
+            return HasOwnShard(world.Options)
                 ? [new ShardPart(CreateChain(world, task.Cells, options.Consensus, GetName(task)), task.Cells)]
                 : [CreateUndivided(world, task, options.Consensus)];
         }
@@ -61,8 +61,8 @@ internal static class ChannelLayout
         SimulatedWorld world, ImmutableArray<int> sites, string consensus, string name) =>
         new(world, sites, consensus, name, world.Options.Gmuc.Validators);
 
-    private static bool Cooperates(WorldOptions world) =>
-        world.Gmuc is { Strategy: ShardStrategy.Cooperation, Shards: > 1 };
+    private static bool HasOwnShard(WorldOptions world) => world.Shards > 1
+        && world is { Gmuc.Strategy: ShardStrategy.Cooperation } or { Load.Tasks: 0, Gmuc.Chains: ChainMembers.Area };
 
     private static string GetName(FederatedTask task) => $"flchain-channel-{task.Index}";
 }

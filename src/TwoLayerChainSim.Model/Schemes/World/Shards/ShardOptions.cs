@@ -69,7 +69,9 @@ public sealed record ShardOptions
         "Episodes between two exchanges of cooperating shards", "[P]", 1, 10_000, When = "gmuc.strategy=cooperation")]
     public int ExchangeInterval { get; init; } = 5;
 
-    [Setting("How chains are formed when tasks share MEC nodes (load.tasks)", "[P]", When = "load.tasks!=0")]
+    [Setting(
+        "How chains are formed when tasks share MEC nodes (load.tasks); area also confines FLchain to isolated shards",
+        "[P]", When = "load.tasks!=0 or gmuc.shards!=1 and load.tasks!=0 or gmuc.strategy=isolation")]
     public ChainMembers Chains { get; init; } = ChainMembers.Task;
 
     [Setting("Minimum members per chain when each task has its own", "[P] 4 tolerate one Byzantine node", 1, 1000,

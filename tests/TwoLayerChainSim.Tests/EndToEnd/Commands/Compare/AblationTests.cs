@@ -40,14 +40,16 @@ public class AblationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Equal(Delay(plain, "same"), Delay(reply, equipped));
     }
 
-    [Fact]
-    public void Isolated_shards_divide_the_chain_of_a_rival_too()
+    [Theory]
+    [InlineData(8)]
+    [InlineData(9)]
+    public void Isolated_shards_divide_the_chain_of_a_rival_too(int sites)
     {
-        var question = $"compare {Slow.Replace("16", "32")} --sites 8 --designs flchain";
-        var reply = Ask($"{question} --variant Mine:~scheme=two-layer,gmuc.shards=2 --ablation");
-        var plain = Ask($"{question} --variant Same:~scheme=flchain,shards=2");
+        var reply = Ask($"compare {Slow.Replace("16", "32")} --sites {sites} --designs flchain "
+            + "--variant Mine:~scheme=two-layer,gmuc.shards=2 --ablation");
+        var oneShard = Ask($"compare {Slow} --sites 4 --designs flchain,two-layer");
 
-        Assert.Equal(Delay(plain, "same"), Delay(reply, "flchain-with-shards"));
+        Assert.InRange(Delay(reply, "flchain-with-gmuc-shards") / Delay(oneShard, "flchain"), 0.9, 1.1);
     }
 
     [Fact]
