@@ -38,7 +38,9 @@ internal static class FaultTimeline
 
     /// <summary>Returns whether a fault began after the runs of a point, but counts for their mean or stop.</summary>
     public static bool ActsOnlyLater(ObservedPoint point, FaultSpec fault) =>
-        (fault.FirstEpisode > point.Settings.Episodes || BeginsAfterRuns(point, fault))
+        (fault.FirstEpisode > point.Settings.Episodes || BeginsAfterRuns(point, fault)
+            || (fault.Kind.LastsEpisodes && fault.Window.Start > SimTime.Zero))
+        && point.ListHits(fault).All(run => run.HasVictims)
         && LastingFaults.List(point.Run.Scenario).Contains(fault)
         && point.Counts.Any(run => run.Recovery is not null || run.StopsLater);
 

@@ -15,7 +15,7 @@ internal static class RecoveryText
             return string.Empty;
         }
 
-        var rotates = timed.Any(point => point.Run.Scenario.RotatesLeaders);
+        var rotates = timed.Any(point => LastingFaults.Recur(point.Run.Scenario));
         var rotations = rotates ? ", over whole rotations of the leaders" : "";
         var longest = timed.SelectMany(point => point.Counts).Where(run => run.Recovery is { IsOwn: false })
             .Max(run => run.Recovery?.Episodes);
@@ -33,11 +33,16 @@ internal static class RecoveryText
         ];
         var hasPassing = timed.Any(
             point => LastingFaults.ListPassing(point.Run.Scenario).Any(fault => !point.IsMissedBy(fault)));
-        var hasTimed = timed.Any(point => LastingFaults.ListOthers(point.Run.Scenario)
-            .Any(fault => !fault.Kind.LastsEpisodes && fault.Window != FaultWindow.Always && !point.IsMissedBy(fault)));
+        FaultSpec[] dated =
+        [
+            .. timed.SelectMany(point => LastingFaults.ListOthers(point.Run.Scenario)
+                .Where(fault => fault.Window != FaultWindow.Always && !point.IsMissedBy(fault))),
+        ];
+        var hasVotes = dated.Any(fault => !fault.Kind.LastsEpisodes);
         var text = $"Mean times and energies are those of a long operation with the lasting faults{rotations}{source}."
             + (hasPassing ? " They leave out the faults of sites that end." : "")
-            + (hasTimed ? " A timed fault of votes counts only in the episodes that it covers whole." : "");
+            + (dated.Length > 0 ? " A fault with a stop counts in the episodes that it hits without timeouts." : "")
+            + (hasVotes ? " A timed fault of votes counts only in the episodes that it covers whole." : "");
         if (costs.Length == 0)
         {
             return text;

@@ -261,6 +261,13 @@ internal sealed class Explainer(
             return null;
         }
 
+        // After an election, the episodes would meet other traces than those of the mean.
+        if (RecoveryWindow.HasTraces(own.Run) && !RecoveryWindow.HasRecurringTimeouts(scenario)
+            && LastingFaults.ListOfSites(scenario).All(fault => fault.IsOutage))
+        {
+            return RecoveryWindow.AvoidTimeouts(scenario);
+        }
+
         return RecoveryWindow.FindOwn(scenario, own) ?? RecoveryWindow.Simulate(
             scenario, own.Reports, change => Execute(change, cancellation),
             schedule: (window, phases) => (window.Onset, [.. phases.Select(_ => window.Rotation)]));

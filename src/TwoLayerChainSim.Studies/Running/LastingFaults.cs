@@ -5,7 +5,7 @@ using TwoLayerChainSim.Model.Schemes.World.Shards;
 
 namespace TwoLayerChainSim.Studies.Running;
 
-/// <summary>The faults that keep certain sites from leading for good, and the period of their delays.</summary>
+/// <summary>The faults that begin once and never end, and the period of their delays.</summary>
 internal static class LastingFaults
 {
     /// <summary>The timed episodes per episode of warm-up, which is the first fifth of a run on shared sites.</summary>
@@ -20,28 +20,39 @@ internal static class LastingFaults
     public static IEnumerable<FaultSpec> List(ResolvedScenario scenario) =>
         scenario.Settings.World.Faults.ListLasting(scenario.Settings.World.MecNodes);
 
-    /// <summary>Returns whether any of them can act on the design. Without a committee, only an outage can.</summary>
-    public static bool AreNoticed(ResolvedScenario scenario) =>
-        List(scenario).Any(fault => fault.IsOutage || scenario.ConsensusKey is not null);
+    /// <summary>Lists those that keep certain sites from leading.</summary>
+    public static IEnumerable<FaultSpec> ListOfSites(ResolvedScenario scenario) =>
+        List(scenario).Where(fault => fault.HitsSites(scenario.Settings.World.MecNodes));
+
+    /// <summary>Returns whether any of them can act on the design. Most act on the votes of sites.</summary>
+    public static bool AreNoticed(ResolvedScenario scenario) => List(scenario).Any(fault =>
+        fault.IsOutage || fault.Kind.LastsEpisodes || fault.PartitionsDevices || scenario.ConsensusKey is not null);
+
+    /// <summary>Returns whether faulty sites lead in turn.</summary>
+    public static bool Recur(ResolvedScenario scenario) => scenario.RotatesLeaders && ListOfSites(scenario).Any();
 
     /// <summary>Lists the faults of sites that end. Their cost comes once, and so is in no long operation.</summary>
     public static IEnumerable<FaultSpec> ListPassing(ResolvedScenario scenario) =>
         scenario.Settings.World.Faults.Faults
             .Where(fault => fault.Ends && fault.HitsSites(scenario.Settings.World.MecNodes));
 
-    /// <summary>Lists the faults that keep no site from leading, such as slow devices.</summary>
+    /// <summary>Lists the faults that are neither lasting nor passing, such as a period of slow devices.</summary>
     public static IEnumerable<FaultSpec> ListOthers(ResolvedScenario scenario) =>
-        scenario.Settings.World.Faults.Faults.Where(fault => !fault.HitsSites(scenario.Settings.World.MecNodes));
+        scenario.Settings.World.Faults.Faults.Except(List(scenario)).Except(ListPassing(scenario));
 
     /// <summary>Returns the lasting faults alone, which all begin with an episode.</summary>
-    public static FaultPlan Settle(ResolvedScenario scenario)
-    {
-        return new(ImmutableArray.CreateRange(scenario.Settings.World.Faults.Faults, SettleOne));
+    public static FaultPlan Settle(ResolvedScenario scenario) => Change(
+        scenario, fault => MakeLasting(fault, beginsAtOnce: !fault.BeginsLater), changeOther: fault => fault.TurnOff());
 
-        // A fault keeps its place in the list, which names its random streams.
-        FaultSpec SettleOne(FaultSpec fault) => List(scenario).Contains(fault)
-            ? MakeLasting(fault, beginsAtOnce: fault.FirstEpisode == 1 && fault.Window.Start == SimTime.Zero)
-            : fault with { LastEpisode = 0 };
+    /// <summary>Returns all but the passing faults, of which the lasting ones spare the votes of sites.</summary>
+    /// <remarks>An outage stays whole, because a site that is down also leaves its devices to others.</remarks>
+    public static FaultPlan SpareVotes(ResolvedScenario scenario, bool beginAtOnce)
+    {
+        return Change(scenario, fault => Spare(beginAtOnce ? MakeLasting(fault, beginAtOnce) : fault), fault => fault);
+
+        FaultSpec Spare(FaultSpec fault) => fault.IsOutage || !fault.HitsSites(scenario.Settings.World.MecNodes)
+            ? fault
+            : fault with { Layers = fault.Layers & ~ChainLayers.Global };
     }
 
     /// <summary>Returns a fault that begins with the first or the second episode, and never ends.</summary>
@@ -56,7 +67,7 @@ internal static class LastingFaults
     /// <param name="isDown">Tells the sites that the outages have hit in a run; null before a run.</param>
     public static int CountRotation(ResolvedScenario scenario, Func<int, bool>? isDown = null)
     {
-        if (!scenario.RotatesLeaders)
+        if (!Recur(scenario))
         {
             return 1;
         }
@@ -64,9 +75,9 @@ internal static class LastingFaults
         var world = scenario.Settings.World;
         var protocol = scenario[scenario.ConsensusKey!].Value.Text;
         var committee = ConsensusCatalog.FindCommittee(protocol);
-        var hasKnownVictims = List(scenario).All(
+        var hasKnownVictims = ListOfSites(scenario).All(
             fault => isDown is null ? fault.Kind == MecOutage.Entry && !fault.Select.Nodes.IsEmpty : fault.IsOutage);
-        isDown ??= site => List(scenario).Any(fault => fault.Select.Nodes.Contains(site));
+        isDown ??= site => ListOfSites(scenario).Any(fault => fault.Select.Nodes.Contains(site));
         int[] periods =
         [
             .. from sites in ShardLayout.ListSites(world)
@@ -84,7 +95,7 @@ internal static class LastingFaults
             : common <= MaxRepeatedTurns ? (int)common
             : longest * Math.Max(1, MaxRepeatedTurns / longest);
 
-        int CountFaulty() => List(scenario).Sum(fault => fault.CountFaultySites(world.MecNodes));
+        int CountFaulty() => ListOfSites(scenario).Sum(fault => fault.CountFaultySites(world.MecNodes));
 
         int CountPeriod(int members, int faulty)
         {
@@ -95,8 +106,18 @@ internal static class LastingFaults
             }
 
             // A failed leader shares its block with the one that succeeds it.
-            var isCounted = hasKnownVictims || !List(scenario).Any(fault => fault.CutsBackhaul);
+            var isCounted = hasKnownVictims || !ListOfSites(scenario).Any(fault => fault.CutsBackhaul);
             return isCounted ? members - Math.Min(faulty, committee.Faults(members)) : uneven;
         }
+    }
+
+    private static FaultPlan Change(
+        ResolvedScenario scenario, Func<FaultSpec, FaultSpec> changeLasting, Func<FaultSpec, FaultSpec> changeOther)
+    {
+        var (lasting, passing) = (List(scenario).ToHashSet(), ListPassing(scenario).ToHashSet());
+        return new(ImmutableArray.CreateRange(scenario.Settings.World.Faults.Faults, fault =>
+            lasting.Contains(fault) ? changeLasting(fault)
+            : passing.Contains(fault) ? fault.TurnOff()
+            : changeOther(fault)));
     }
 }

@@ -6,10 +6,9 @@ namespace TwoLayerChainSim.Studies.Running;
 
 /// <summary>The mean times and energies under lasting faults: after their onset, and over whole rotations.</summary>
 /// <param name="asked">The episodes that the user asked for.</param>
-/// <param name="askedRun">The run of those episodes.</param>
+/// <param name="hasTraces">True if the devices have traces, so that other episodes would meet other rates.</param>
 /// <param name="hasTransactions">True if single transactions have a latency, which needs a longer warm-up.</param>
-internal sealed class RecoveredTimes(
-    PlannedRun planned, EpisodeReport[] asked, SchemeRun askedRun, bool hasTransactions)
+internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, bool hasTraces, bool hasTransactions)
 {
     /// <summary>The episodes after the onset in which a chain works off its queue of transactions.</summary>
     private const int BacklogEpisodes = 2;
@@ -23,8 +22,6 @@ internal sealed class RecoveredTimes(
     private Recovery? _recovery;
 
     private ResolvedScenario Scenario => planned.Scenario;
-
-    private bool HasTraces => (askedRun.World.Options.DeviceTraces ?? askedRun.World.Options.MeasuredRates) is not null;
 
     /// <summary>Estimates the processor seconds of a rotation that the asked episodes cannot hold.</summary>
     public static double EstimateWork(PlannedRun planned)
@@ -50,7 +47,7 @@ internal sealed class RecoveredTimes(
         }
 
         var hasTransactions = own.Run.Load is { Transactions: not null };
-        var times = new RecoveredTimes(planned, [.. own.Reports], own.Run, hasTransactions);
+        var times = new RecoveredTimes(planned, [.. own.Reports], RecoveryWindow.HasTraces(own.Run), hasTransactions);
         if (!hasTransactions && RecoveryWindow.FindOwn(planned.Scenario, own, planned.WarmUpEpisodes) is { } window)
         {
             times.Measure(own, window, isOwn: true);
@@ -70,7 +67,22 @@ internal sealed class RecoveredTimes(
             return result with { Activity = AddStop(result.Activity!, longer.Run, longer.Reports) };
         }
 
-        var means = _means.Concat(MeasureTimesToTargets()).ToDictionary(mean => (mean.Metric.Name, mean.Task));
+        EndedRun AvoidTimeouts(bool keepsOnsets)
+        {
+            var window = RecoveryWindow.AvoidTimeouts(Scenario, keepsOnsets);
+            var change = new RunChange(window.LastEpisode, window.Apply);
+            var run = ChooseFactory(factory).Create(planned.Key.Replication, change: change);
+            return EndedRun.Execute(run, cancellation);
+        }
+
+        if (hasTraces)
+        {
+            FollowTraces(AvoidTimeouts(keepsOnsets: false));
+        }
+
+        var means = _means.Concat(MeasureTimesToTargets(() => AvoidTimeouts(keepsOnsets: true)))
+            .ToDictionary(mean => (mean.Metric.Name, mean.Task));
+        var seconds = Select(_means, Metrics.Delay).Max(mean => mean.Value) ?? 0;
         Measurement Replace(Measurement one) =>
             one.Episode is null ? means.GetValueOrDefault((one.Metric.Name, one.Task), one) : one;
         var elapsed =
@@ -81,7 +93,11 @@ internal sealed class RecoveredTimes(
             select one with { Metric = target!.Elapsed };
         return result.WithMeasurements([.. result.Measurements.Select(Replace), .. elapsed]) with
         {
-            Activity = result.Activity! with { Recovery = _recovery, EpisodesForAllTurns = null },
+            Activity = result.Activity! with
+            {
+                Recovery = _recovery! with { Seconds = seconds },
+                EpisodesForAllTurns = null,
+            },
         };
     }
 
@@ -138,19 +154,27 @@ internal sealed class RecoveredTimes(
         return (timed.Sum() / LastingFaults.TimedPerWarmUp, timed);
     }
 
-    /// <summary>Counts each episode that has all lasting faults with its time in a long operation.</summary>
-    private IEnumerable<Measurement> MeasureTimesToTargets()
+    /// <summary>Counts each episode from the first onset on with its time in a long operation.</summary>
+    /// <param name="avoidTimeouts">Runs the user's episodes without timeouts, if no mean stands for them.</param>
+    private IEnumerable<Measurement> MeasureTimesToTargets(Func<EndedRun> avoidTimeouts)
     {
+        var hasMeans = !hasTraces && LastingFaults.List(Scenario).SequenceEqual(LastingFaults.ListOfSites(Scenario))
+            && LastingFaults.List(Scenario).DistinctBy(fault => (fault.FirstEpisode, fault.Window)).Count() == 1;
+        var dated = new Lazy<ILookup<(int, int), EpisodeReport>>(
+            () => avoidTimeouts().Reports.ToLookup(report => (report.Task, report.Episode), ReplaceVote));
         return AccuracyTarget.Measure(asked, Scenario, GetSeconds);
 
         double GetSeconds(EpisodeReport report) =>
-            !HasLastingFaults(report) || HasOneOffFault(report) ? report.Delay.Total.TotalSeconds
-            : HasTraces ? ReplaceVote(report).Delay.Total.TotalSeconds
-            : FindMean(Metrics.Delay, report) ?? report.Delay.Total.TotalSeconds;
+            (HasLastingFault(report) && !HasOneOffFault(report) ? FindRecovered(report) : null)
+                ?? report.Delay.Total.TotalSeconds;
+
+        double? FindRecovered(EpisodeReport report) => hasMeans
+            ? FindMean(Metrics.Delay, report)
+            : dated.Value[(report.Task, report.Episode)].FirstOrDefault()?.Delay.Total.TotalSeconds;
     }
 
-    private bool HasLastingFaults(EpisodeReport report) =>
-        LastingFaults.List(Scenario).All(fault => RecoveryWindow.Touches(fault, report));
+    private bool HasLastingFault(EpisodeReport report) =>
+        LastingFaults.List(Scenario).Any(fault => RecoveryWindow.Touches(fault, report));
 
     /// <summary>Returns whether an episode has a fault that the long operation leaves out.</summary>
     private bool HasOneOffFault(EpisodeReport report) =>
@@ -176,17 +200,15 @@ internal sealed class RecoveredTimes(
         };
     }
 
-    /// <summary>Measures the user's episodes, so that all protocols meet the same part of the traces.</summary>
-    private IEnumerable<Measurement> MeasureAlongTraces()
+    /// <summary>Replaces the means by those of episodes that meet the same traces with every protocol.</summary>
+    private void FollowTraces(EndedRun undisturbed)
     {
-        // Without an episode after the onset, the earlier ones stand in.
-        var onset = Array.Find(asked, HasLastingFaults)?.Episode;
-        var skipped = onset < asked.Max(report => report.Episode) ? onset.Value : 0;
-        return TaskMetrics.Collect(askedRun, asked, planned.WarmUpEpisodes, Choose).Where(IsReplaced);
-
-        EpisodeReport? Choose(EpisodeReport report) =>
-            report.Episode > skipped && !HasOneOffFault(report) ? ReplaceVote(report) : null;
+        var means = TaskMetrics.Collect(undisturbed.Run, undisturbed.Reports, planned.WarmUpEpisodes, ReplaceVote);
+        _means = [.. means.Where(IsReplaced).UnionBy(_means, one => (one.Metric, one.Task))];
     }
+
+    private static IEnumerable<Measurement> Select(Measurement[] means, Metric metric) =>
+        means.Where(mean => mean.Metric == metric && mean.Task.Length > 0);
 
     private static bool IsReplaced(Measurement one) =>
         one is { Episode: null, Metric: Metric<EpisodeReport> { HasMean: true } }
@@ -206,15 +228,14 @@ internal sealed class RecoveredTimes(
             let value = total == 0 ? null : parts.Sum(part => part.Value * (part.Weight / total))
             select new Measurement(parts.Key.Metric, value, Task: parts.Key.Task);
         var latencies = hasTransactions ? Measurement.Collect(LoadMetrics.All, run.Load!) : [];
-        var means = (HasTraces ? MeasureAlongTraces() : []).UnionBy(weighted, one => (one.Metric, one.Task));
-        _means = [.. means, .. latencies.Where(one => one.Metric.Unit == "s")];
+        _means = [.. weighted, .. latencies.Where(one => one.Metric.Unit == "s")];
 
         // In a rotation, the timeouts of the onset recur.
-        var oneOff = Scenario.RotatesLeaders ? 0 : Select(_phases[0].Means, GlobalChain).Max(mean => reports
-            .Where(report => window.Onset - report.Episode is 0 or 1 && $"{report.Task}" == mean.Task)
+        var hasElection = !Scenario.RotatesLeaders && LastingFaults.ListOfSites(Scenario).Any();
+        var oneOff = !hasElection ? 0 : Select(_phases[0].Means, GlobalChain).Max(mean => reports
+            .Where(report => report.Episode <= window.Onset && $"{report.Task}" == mean.Task)
             .Max(report => (double?)report.Delay.GlobalChain.TotalSeconds) - mean.Value);
-        var seconds = Select(_means, Metrics.Delay).Max(mean => mean.Value) ?? 0;
-        _recovery = new(window.LastEpisode - window.WarmUp, isOwn, seconds, Math.Max(0, oneOff ?? 0));
+        _recovery = new(window.LastEpisode - window.WarmUp, isOwn, Seconds: 0, Math.Max(0, oneOff ?? 0));
 
         // The last phase includes the further episodes of a fast task.
         bool IsIn(RecoveryWindow.Episodes timed, int episode) =>
@@ -226,8 +247,5 @@ internal sealed class RecoveredTimes(
             .. TaskMetrics.Collect(run, reports, window.WarmUp, report => IsIn(timed, report.Episode) ? report : null)
                 .Where(IsReplaced),
         ];
-
-        static IEnumerable<Measurement> Select(Measurement[] means, Metric metric) =>
-            means.Where(mean => mean.Metric == metric && mean.Task.Length > 0);
     }
 }

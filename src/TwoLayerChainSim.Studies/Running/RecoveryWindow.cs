@@ -18,6 +18,9 @@ internal sealed record RecoveryWindow(FaultPlan Faults, int Onset, int Rotation)
 
     public int LastEpisode => Phases[^1].Timed.Last;
 
+    /// <summary>The rule of leaders in a run that starts after their election; null for the scenario's run.</summary>
+    private LeaderOrder? SettledLeaders { get; init; }
+
     /// <summary>Returns whether a run has lasting faults that its design can notice, and has not stopped.</summary>
     /// <remarks>A total load has its own steady state.</remarks>
     public static bool IsNeeded(ResolvedScenario scenario, EndedRun own) =>
@@ -43,6 +46,27 @@ internal sealed record RecoveryWindow(FaultPlan Faults, int Onset, int Rotation)
         return timed > 0 ? window with { Phases = [phase] } : null;
     }
 
+    /// <summary>Returns whether the devices have traces, so that an episode's time depends on its date.</summary>
+    public static bool HasTraces(SchemeRun run) =>
+        (run.World.Options.DeviceTraces ?? run.World.Options.MeasuredRates) is not null;
+
+    /// <summary>Lays out the user's episodes under the lasting faults, with a working site as the leader.</summary>
+    /// <remarks>Timeouts would move the clock of each protocol to other traces and other timed faults.</remarks>
+    /// <param name="keepsOnsets">False to give every episode all lasting faults.</param>
+    public static RecoveryWindow AvoidTimeouts(ResolvedScenario scenario, bool keepsOnsets = false)
+    {
+        var (all, leaders) = (new Episodes(0, scenario.Settings.Episodes), scenario.Settings.World.Chain.Leader);
+        return new(LastingFaults.SpareVotes(scenario, beginAtOnce: !keepsOnsets), Onset: 0, Rotation: all.Count)
+        {
+            Phases = [new(Asked: all, Timed: all)],
+            SettledLeaders = HasRecurringTimeouts(scenario) ? LeaderOrder.Elected : leaders,
+        };
+    }
+
+    /// <summary>Returns whether a faulty site may be the first to propose more than once.</summary>
+    public static bool HasRecurringTimeouts(ResolvedScenario scenario) => LastingFaults.ListOfSites(scenario).Any()
+        && (scenario.RotatesLeaders || scenario.Settings.World.Chain.Leader == LeaderOrder.First);
+
     /// <summary>Lays out a further run, after a short one that shows the onset and the rotation.</summary>
     /// <param name="asked">The episodes of the user's run.</param>
     /// <param name="schedule">Returns the warm-up, and the timed episodes for phases of the given lengths.</param>
@@ -55,7 +79,7 @@ internal sealed record RecoveryWindow(FaultPlan Faults, int Onset, int Rotation)
         var window = Examine(scenario, execute(new(lastOnset, world => world with { Faults = faults })));
         var counted = DateEpisodes(scenario, asked, execute)
             .Where(report => report.Episode > warmUpEpisodes && report.Episode <= scenario.Settings.Episodes);
-        return window.AddOtherFaults(scenario.Settings.World, [.. counted], schedule);
+        return window.AddOtherFaults(scenario, [.. counted], schedule);
     }
 
     /// <summary>Returns whether a fault acts on a whole episode.</summary>
@@ -81,14 +105,18 @@ internal sealed record RecoveryWindow(FaultPlan Faults, int Onset, int Rotation)
         return [.. lengths.Select(length => length / unit * perUnit)];
     }
 
-    public WorldOptions Apply(WorldOptions world) => world with { Faults = Faults };
+    public WorldOptions Apply(WorldOptions world) => SettledLeaders is { } leaders
+        ? world with { Faults = Faults, StartsAfterElection = true, Chain = world.Chain with { Leader = leaders } }
+        : world with { Faults = Faults };
 
-    /// <summary>Adds the faults that hit no sites. Each phase of the user's run gets whole rotations.</summary>
+    /// <summary>Adds the other faults. Each phase of the user's run gets whole rotations.</summary>
     private RecoveryWindow AddOtherFaults(
-        WorldOptions world, EpisodeReport[] counted, Func<RecoveryWindow, int[], (int WarmUp, int[] Timed)> schedule)
+        ResolvedScenario scenario, EpisodeReport[] counted,
+        Func<RecoveryWindow, int[], (int WarmUp, int[] Timed)> schedule)
     {
+        var (world, others) = (scenario.Settings.World, LastingFaults.ListOthers(scenario).ToHashSet());
         var spans = world.Faults.Faults
-            .Select(fault => FindSpan(fault.HitsSites(world.MecNodes) ? [] : counted.Where(one => Covers(fault, one))))
+            .Select(fault => FindSpan(others.Contains(fault) ? counted.Where(one => Covers(fault, one)) : []))
             .ToArray();
         int[] bounds =
         [
@@ -113,20 +141,11 @@ internal sealed record RecoveryWindow(FaultPlan Faults, int Onset, int Rotation)
     }
 
     /// <summary>Returns the episodes whose times decide what the other faults hit.</summary>
-    /// <remarks>They have no faults of sites, whose timeouts would move each protocol's clock differently.</remarks>
     private static IReadOnlyList<EpisodeReport> DateEpisodes(
-        ResolvedScenario scenario, IReadOnlyList<EpisodeReport> asked, Func<RunChange, EndedRun> execute)
-    {
-        if (LastingFaults.ListOthers(scenario).All(fault => fault.Window == FaultWindow.Always))
-        {
-            return asked;
-        }
-
-        var world = scenario.Settings.World;
-        var others = ImmutableArray.CreateRange(
-            world.Faults.Faults, fault => fault.HitsSites(world.MecNodes) ? fault with { LastEpisode = 0 } : fault);
-        return execute(new(scenario.Settings.Episodes, options => options with { Faults = new(others) })).Reports;
-    }
+        ResolvedScenario scenario, IReadOnlyList<EpisodeReport> asked, Func<RunChange, EndedRun> execute) =>
+        LastingFaults.ListOthers(scenario).All(fault => fault.Window == FaultWindow.Always)
+            ? asked
+            : execute(new(scenario.Settings.Episodes, AvoidTimeouts(scenario, keepsOnsets: true).Apply)).Reports;
 
     private static RecoveryWindow Examine(ResolvedScenario scenario, EndedRun ended)
     {

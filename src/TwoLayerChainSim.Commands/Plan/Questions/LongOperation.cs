@@ -1,4 +1,5 @@
 using TwoLayerChainSim.Engine.Numerics;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.World.Traces;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Studies.Grids.Forecasts;
@@ -16,7 +17,8 @@ internal static class LongOperation
     private const int MinConcurrentEpisodes = 16;
 
     /// <summary>Returns whether runs last whole rotations of the leaders, because some of them are faulty.</summary>
-    public static bool CoversRotations(ResolvedScenario scenario) => IsLengthened(scenario) && scenario.RotatesLeaders;
+    public static bool CoversRotations(ResolvedScenario scenario) =>
+        IsLengthened(scenario) && LastingFaults.Recur(scenario);
 
     /// <summary>Returns whether runs time only the episodes after the onset of lasting faults.</summary>
     public static bool IsLengthened(ResolvedScenario scenario) =>
@@ -59,14 +61,16 @@ internal static class LongOperation
     /// <summary>Builds a run that lasts until a load of single transactions is measured.</summary>
     /// <param name="hasTargets">True if many runs test a target, so that each can start at another moment.</param>
     /// <param name="hasAllSitesUp">True to leave out the random outage of the factory's scenario.</param>
-    public static SchemeRun CreateRun(RunFactory factory, int replication, bool hasTargets, bool hasAllSitesUp = false)
+    /// <param name="asked">The user's episodes and faults, in place of the long operation; null for that.</param>
+    public static SchemeRun CreateRun(
+        RunFactory factory, int replication, bool hasTargets, bool hasAllSitesUp = false, RunChange? asked = null)
     {
         // The first replication stays as other commands run it, so that worst-link.yaml repeats its delay.
         var scenario = factory.Scenario;
         var hasRandomStart = hasTargets && replication > 0 && DependsOnStart(factory);
         var hasLastingFaults = LastingFaults.List(scenario).Any();
-        var change = hasRandomStart || hasLastingFaults || scenario.Settings.Plan.Outages > 0
-            ? new RunChange(scenario.Settings.Episodes, Change)
+        var change = hasRandomStart || hasLastingFaults || scenario.Settings.Plan.Outages > 0 || asked is not null
+            ? new RunChange(asked?.Episodes ?? scenario.Settings.Episodes, Change)
             : null;
         var run = factory.Create(replication, change: change);
         run.World.TransactionMeter?.ExtendsRun = true;
@@ -78,19 +82,30 @@ internal static class LongOperation
                 ? OutageRounds.RestoreSites(world)
                 : OutageRounds.ChooseSites(world, scenario, replication);
 
-            world = world with { HasRandomStart = hasRandomStart };
+            world = (asked?.World(world) ?? world) with { HasRandomStart = hasRandomStart };
             if (world.Transactions.Total > 0 || !(hasLastingFaults || scenario.Settings.Plan.Outages > 0))
             {
                 return world;
             }
 
-            // A long operation lies after the onset of a lasting fault, and after the one election that it causes.
-            var faults = ImmutableArray.CreateRange(world.Faults.Faults, fault =>
-                LastingFaults.List(scenario).Contains(fault)
-                    ? LastingFaults.MakeLasting(fault, beginsAtOnce: fault.FirstEpisode == 1 || !IsLengthened(scenario))
-                    : fault);
-            return world with { Faults = world.Faults with { Faults = faults }, StartsAfterElection = true };
+            // The one election that a lasting fault causes lies before a long operation.
+            var faults = asked is null ? MoveOnsets(scenario, world.Faults) : world.Faults;
+            return world with { Faults = faults, StartsAfterElection = true };
         }
+    }
+
+    /// <summary>Lets the lasting faults begin before the timed episodes.</summary>
+    /// <remarks>An earlier onset could overlap outages that precede it, so those that end are left out.</remarks>
+    private static FaultPlan MoveOnsets(ResolvedScenario scenario, FaultPlan faults)
+    {
+        var lasting = LastingFaults.List(scenario).ToHashSet();
+        var passing = LastingFaults.ListPassing(scenario).ToHashSet();
+        var isEarlier = LastingFaults.ListOfSites(scenario).Any(fault => Move(fault) != fault);
+        return new(ImmutableArray.CreateRange(faults.Faults, fault =>
+            lasting.Contains(fault) ? Move(fault) : isEarlier && passing.Contains(fault) ? fault.TurnOff() : fault));
+
+        FaultSpec Move(FaultSpec fault) =>
+            LastingFaults.MakeLasting(fault, beginsAtOnce: fault.FirstEpisode == 1 || !IsLengthened(scenario));
     }
 
     /// <summary>Returns whether all replications would otherwise meet the same leaders or measurements.</summary>
@@ -98,7 +113,7 @@ internal static class LongOperation
     {
         var (scenario, world) = (factory.Scenario, factory.World);
         var hasUnequalLeaders = world.HasNetwork || world.Attacks.MaliciousMecNodes > 0
-            || LastingFaults.List(scenario).Any(fault => fault.Select is { Count: 0, Fraction: 0 });
+            || LastingFaults.ListOfSites(scenario).Any(fault => fault.Select is { Count: 0, Fraction: 0 });
         return (hasUnequalLeaders && scenario.RotatesLeaders)
             || world.TraceOwners != TraceOwners.None;
     }

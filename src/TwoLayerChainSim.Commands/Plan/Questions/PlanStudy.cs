@@ -238,7 +238,19 @@ internal sealed class PlanStudy
             run.OmitWarmUp();
         }
 
-        return PlanSample.Execute(key, run, [.. quantiles], isLengthened, cancellation);
+        var longRun = PlanSample.Execute(key, run, [.. quantiles], isLengthened, cancellation);
+        return EndingFaults.NeedOwnRun(factory.Scenario)
+            ? EndingFaults.ChooseWorse(longRun, Targets, ExecuteAsked)
+            : longRun;
+
+        ReplicationResult ExecuteAsked(bool hasEndingFaults)
+        {
+            var typed = (LongOperation.IsLengthened(factory.Scenario) ? Scenario : factory.Scenario).Settings;
+            var change = new RunChange(typed.Episodes, world => hasEndingFaults ? world : EndingFaults.Remove(world));
+            var asked = LongOperation.CreateRun(factory, key.Replication, HasTargets, isIntact, change);
+            asked.OmitWarmUp();
+            return PlanSample.Execute(key, asked, [.. quantiles], isLengthened: false, cancellation);
+        }
     }
 
     /// <summary>Prepares the first run of a changed candidate; null if the change is invalid or too large.</summary>

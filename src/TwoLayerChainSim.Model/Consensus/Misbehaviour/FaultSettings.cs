@@ -105,9 +105,15 @@ public sealed record FaultSpec
     /// <summary>True if the scenario gives the fault a last episode or a time at which it stops.</summary>
     internal bool Ends => LastEpisode < MaxEpisode || Window.End < FaultWindow.Never;
 
+    /// <summary>True if the fault is not active at the start of a run.</summary>
+    internal bool BeginsLater => FirstEpisode > 1 || Window.Start > SimTime.Zero;
+
     /// <summary>Returns true if the fault may be active in an episode at some time between two instants.</summary>
     public bool MayBeOn(int episode, SimTime first, SimTime last) =>
         !IsNothing && episode >= FirstEpisode && episode <= LastEpisode && Window.Start <= last && Window.End > first;
+
+    /// <summary>Returns a fault without effect. It keeps its place in the list, which names its draws.</summary>
+    internal FaultSpec TurnOff() => this with { LastEpisode = 0 };
 
     /// <summary>Returns whether the fault can keep certain sites from their part in the global chain.</summary>
     internal bool HitsSites(int sites) =>
@@ -240,7 +246,7 @@ public sealed record FaultPlan(ImmutableArray<FaultSpec> Faults)
     /// <summary>Creates a plan of the given faults.</summary>
     public static FaultPlan Of(params ImmutableArray<FaultSpec> faults) => new(faults);
 
-    /// <summary>Lists the faults that keep some of the sites from leading for good.</summary>
-    internal IEnumerable<FaultSpec> ListLasting(int sites) =>
-        Faults.Where(fault => !fault.Ends && fault.HitsSites(sites));
+    /// <summary>Lists the faults that never end, and have an onset: they hit sites, or they begin later.</summary>
+    internal IEnumerable<FaultSpec> ListLasting(int sites) => Faults.Where(
+        fault => fault is { Ends: false, IsNothing: false } && (fault.BeginsLater || fault.HitsSites(sites)));
 }

@@ -17,7 +17,7 @@ internal static class LeaderChoice
         }
 
         return Enumerable.Range(first, sites.Length).Select(turn => turn % sites.Length)
-            .FirstOrDefault(seat => !world.Faults.IsDown(sites[seat], episode: 1, SimTime.Zero), defaultValue: first);
+            .FirstOrDefault(seat => !world.Faults.IsDownForGood(sites[seat]), defaultValue: first);
     }
 
     /// <summary>Returns a first turn that follows the block of a running member, as all later turns do.</summary>

@@ -370,7 +370,7 @@ public sealed record WorldOptions
     /// <summary>True if leaders stay or rotate as in the real protocol. A load always needs that.</summary>
     internal bool HasRealLeaders => Chain.Leader == LeaderOrder.Auto || Transactions.Total > 0;
 
-    /// <summary>True if a chain has already replaced a lasting leader that is down from the start.</summary>
+    /// <summary>True if a chain has already replaced a lasting leader that goes down for good.</summary>
     internal bool StartsAfterElection { get; init; }
 
     /// <summary>Returns the rule that a chain of sites follows with a protocol: turns, first or elected.</summary>

@@ -97,13 +97,53 @@ public class LongOperationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.Equal(Measure(1), Measure(8));
     }
 
-    [Fact]
-    public void A_later_fault_of_devices_is_in_no_mean()
+    [Theory]
+    [InlineData("start:~2~h", "")]
+    [InlineData("from-episode:~5", "")]
+    [InlineData("start:~4~s", ",{kind:~mec-down,nodes:~[0],from-episode:~2}")]
+    public void A_slowdown_that_never_ends_is_in_the_whole_mean(string onset, string outage)
     {
-        double Measure(string other) => Ask($"run --sites 8 --devices 40 {Timed} "
-            + $"--set faults=[{{kind:~mec-down,nodes:~[3],start:~1~h}}{other}]").Measure("delay");
+        CommandReply Run(string fault) =>
+            Ask($"run --sites 8 --devices 16 {Timed} --set faults=[{{{fault}}}{outage}]");
 
-        Assert.Equal(Measure(""), Measure($",{{{Slow},start:~2~h}}"));
+        var late = Run($"{Slow},{onset}");
+
+        Assert.InRange(late.Measure("delay") / Run(Slow).Measure("delay"), 0.97, 1.03);
+        Assert.DoesNotContain("never acted", late.Text);
+    }
+
+    [Fact]
+    public void A_slowdown_after_the_target_does_not_delay_it()
+    {
+        double Measure(string other) => Ask("run --sites 4 --devices 16 --replications 1 --target-accuracy 50% "
+            + $"--set faults=[{{kind:~mec-down,nodes:~[0],from-episode:~2}}{other}]").Measure("time_to_accuracy");
+
+        Assert.InRange(Measure($",{{{Slow},from-episode:~8}}") / Measure(""), 0.9, 1.1);
+    }
+
+    [Theory]
+    [InlineData("to-episode:~1", "")]
+    [InlineData("to-episode:~2", ",{kind:~mec-down,nodes:~[3],from-episode:~2}")]
+    [InlineData("from-episode:~2,to-episode:~2", ",{kind:~mec-down,nodes:~[0],from-episode:~2}")]
+    [InlineData("stop:~1~s", ",{kind:~mec-down,nodes:~[3],start:~10~min}")]
+    public void A_deadline_must_hold_during_an_early_slowdown(string period, string outage)
+    {
+        int Plan(string factor) => Ask("plan --sites 8 --devices 16 --shards 1 --deadline 3s --quick "
+            + $"--set faults=[{{kind:~slow-device,fraction:~0.5,factor:~{factor},{period}}}{outage}]").Result.ExitCode;
+
+        Assert.Equal((0, 4), (Plan("2"), Plan("30")));
+    }
+
+    [Theory]
+    [InlineData("10~min", 0)]
+    [InlineData("0.5~s", 4)]
+    public void A_plan_stops_only_for_outages_that_overlap(string start, int exitCode)
+    {
+        var plan = Ask("plan --sites 4 --devices 16 --deadline 8s --quick --set faults=[{kind:~mec-down,nodes:~[2],"
+            + $"start:~1~s,stop:~60~s}},{{kind:~mec-down,nodes:~[3],start:~{start}}}]");
+
+        Assert.Equal(exitCode, plan.Result.ExitCode);
+        Assert.DoesNotContain("outage (in", plan.Text);
     }
 
     [Theory]
@@ -157,7 +197,7 @@ public class LongOperationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Theory]
     [InlineData("--crashed 1", "", "from-episode:~2,to-episode:~4", 3)]
-    [InlineData("", ",{kind:~mec-down,nodes:~[0],from-episode:~6}", "from-episode:~7", 2)]
+    [InlineData("", ",{kind:~mec-down,nodes:~[0],from-episode:~6}", "from-episode:~7,to-episode:~9", 2)]
     public void A_slowdown_costs_each_protocol_its_share_of_the_episodes(
         string crashed, string outage, string period, int episodesHit)
     {
@@ -181,7 +221,7 @@ public class LongOperationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     {
         double Measure(string protocol) => Ask($"run --sites 16 --devices 32 --consensus {protocol} {Timed} "
             + "--set faults=[{kind:~mec-down,nodes:~[0],from-episode:~2},"
-            + "{kind:~slow-device,fraction:~1,factor:~20,start:~1.5~s}]").Measure("delay");
+            + "{kind:~slow-device,fraction:~1,factor:~20,start:~1.5~s,stop:~1~h}]").Measure("delay");
 
         Assert.InRange(Measure("hotstuff") - Measure("pbft"), 0, 2 * Timeout / 16);
     }
@@ -193,6 +233,15 @@ public class LongOperationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var pbft = RunWithTraces("pbft", "0,0.5,5", "40,20,100", "3600,20,100");
 
         Assert.InRange(hotStuff.Measure("delay") / pbft.Measure("delay"), 1, 1.35);
+    }
+
+    [Fact]
+    public void An_election_does_not_move_the_episodes_to_slower_traces()
+    {
+        var steady = RunWithTraces("pbft", "0,20,100", "3600,20,100");
+        var slowerLater = RunWithTraces("pbft", "0,20,100", "5,1,100", "3600,1,100");
+
+        Assert.Equal(steady.Measure("delay"), slowerLater.Measure("delay"), tolerance: 0.01);
     }
 
     [Theory]
