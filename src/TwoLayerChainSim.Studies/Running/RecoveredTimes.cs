@@ -1,3 +1,4 @@
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Studies.Grids;
 using TwoLayerChainSim.Studies.Measurements;
 using TwoLayerChainSim.Studies.Storage;
@@ -154,27 +155,26 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
         return (timed.Sum() / LastingFaults.TimedPerWarmUp, timed);
     }
 
-    /// <summary>Counts each episode from the first onset on with its time in a long operation.</summary>
+    /// <summary>Counts each episode in which all faulty sites have failed with its time after the recovery.</summary>
     /// <param name="avoidTimeouts">Runs the user's episodes without timeouts, if no mean stands for them.</param>
     private IEnumerable<Measurement> MeasureTimesToTargets(Func<EndedRun> avoidTimeouts)
     {
-        var hasMeans = !hasTraces && LastingFaults.List(Scenario).SequenceEqual(LastingFaults.ListOfSites(Scenario))
-            && LastingFaults.List(Scenario).DistinctBy(fault => (fault.FirstEpisode, fault.Window)).Count() == 1;
+        FaultSpec[] ofSites = [.. LastingFaults.ListOfSites(Scenario)];
+        var hasMeans = !hasTraces && ofSites.Length == LastingFaults.List(Scenario).Count();
         var dated = new Lazy<ILookup<(int, int), EpisodeReport>>(
             () => avoidTimeouts().Reports.ToLookup(report => (report.Task, report.Episode), ReplaceVote));
         return AccuracyTarget.Measure(asked, Scenario, GetSeconds);
 
         double GetSeconds(EpisodeReport report) =>
-            (HasLastingFault(report) && !HasOneOffFault(report) ? FindRecovered(report) : null)
-                ?? report.Delay.Total.TotalSeconds;
+            (IsRecovered(report) ? FindRecovered(report) : null) ?? report.Delay.Total.TotalSeconds;
+
+        bool IsRecovered(EpisodeReport report) => ofSites.Length > 0 && !HasOneOffFault(report)
+            && ofSites.All(fault => RecoveryWindow.Touches(fault, report));
 
         double? FindRecovered(EpisodeReport report) => hasMeans
             ? FindMean(Metrics.Delay, report)
             : dated.Value[(report.Task, report.Episode)].FirstOrDefault()?.Delay.Total.TotalSeconds;
     }
-
-    private bool HasLastingFault(EpisodeReport report) =>
-        LastingFaults.List(Scenario).Any(fault => RecoveryWindow.Touches(fault, report));
 
     /// <summary>Returns whether an episode has a fault that the long operation leaves out.</summary>
     private bool HasOneOffFault(EpisodeReport report) =>

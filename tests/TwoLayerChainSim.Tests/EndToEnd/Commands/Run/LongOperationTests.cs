@@ -128,21 +128,22 @@ public class LongOperationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("stop:~1~s", ",{kind:~mec-down,nodes:~[3],start:~10~min}")]
     public void A_deadline_must_hold_during_an_early_slowdown(string period, string outage)
     {
-        int Plan(string factor) => Ask("plan --sites 8 --devices 16 --shards 1 --deadline 3s --quick "
-            + $"--set faults=[{{kind:~slow-device,fraction:~0.5,factor:~{factor},{period}}}{outage}]").Result.ExitCode;
+        string Plan(string factor) => Ask("plan --sites 8 --devices 16 --shards 1 --deadline 3s --quick "
+            + $"--set faults=[{{kind:~slow-device,fraction:~0.5,factor:~{factor},{period}}}{outage}]").Text;
 
-        Assert.Equal((0, 4), (Plan("2"), Plan("30")));
+        Assert.Contains("1 shard meets your 3 s deadline", Plan("2"));
+        Assert.Contains("misses your 3 s deadline", Plan("30"));
     }
 
     [Theory]
-    [InlineData("10~min", 0)]
-    [InlineData("0.5~s", 4)]
-    public void A_plan_stops_only_for_outages_that_overlap(string start, int exitCode)
+    [InlineData("10~min", true)]
+    [InlineData("0.5~s", false)]
+    public void A_plan_stops_only_for_outages_that_overlap(string start, bool meets)
     {
         var plan = Ask("plan --sites 4 --devices 16 --deadline 8s --quick --set faults=[{kind:~mec-down,nodes:~[2],"
             + $"start:~1~s,stop:~60~s}},{{kind:~mec-down,nodes:~[3],start:~{start}}}]");
 
-        Assert.Equal(exitCode, plan.Result.ExitCode);
+        Assert.Equal(meets, plan.Text.Contains("1 shard meets your 8 s deadline"));
         Assert.DoesNotContain("outage (in", plan.Text);
     }
 
