@@ -74,6 +74,11 @@ internal sealed class AblationStudy
     /// <summary>The subject without any of its keys, from which its gain is measured.</summary>
     public Variant Base { get; }
 
+    /// <summary>True if the subject's isolated shards train more models than its base.</summary>
+    public bool SeparatesModels => _deployment.WithVariant(Subject).Settings.World
+        is { Load.Tasks: 0, Gmuc.Strategy: ShardStrategy.Isolation, Shards: var shards }
+        && shards > _deployment.WithVariant(Base).Settings.World.Shards;
+
     public AblatedKey[] Keys { get; }
 
     /// <summary>All rivals get the keys, because only the runs show which is the best with them.</summary>
@@ -202,7 +207,9 @@ internal sealed class AblationStudy
         }
 
         var all = _deployment.WithVariant(GiveKeys(read));
-        bool Changes(string key) => all.Uses(key) && all[key].Value.Yaml != plain[key].Value.Yaml;
+        var isConfined = plain.Settings.World.HasUndividedChain && !all.Settings.World.HasUndividedChain;
+        bool Changes(string key) =>
+            (all.Uses(key) && all[key].Value.Yaml != plain[key].Value.Yaml) || (key == Flag.Shards.Key && isConfined);
         string[] given = [.. read.Where(name => Flag.GetKeys(name).Any(Changes) || !IsValid([.. read.Except([name])]))];
         var keys = given.Length switch
         {

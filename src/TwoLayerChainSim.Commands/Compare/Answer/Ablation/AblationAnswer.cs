@@ -72,6 +72,11 @@ internal sealed class AblationAnswer(AblationStudy study, AblationDecision[] dec
             yield return "To see whether a rival catches up, add it as a variant, or with --designs.";
         }
 
+        if (study.SeparatesModels)
+        {
+            yield return $"The shards of {study.Subject.Name} train separate models; shards=N keeps one model.";
+        }
+
         foreach (var key in study.Keys.Where(key => key.Without == study.Subject))
         {
             yield return $"The scenario already has the variant's value of {key.Name}.";

@@ -53,6 +53,17 @@ public class AblationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    public void A_rival_that_has_the_shards_already_is_confined_to_them_too()
+    {
+        var question = $"compare {Slow} --sites 8 --ablation";
+        const string Sharded = "--variant Mine:~scheme=two-layer,gmuc.shards=2,compression.bits=8";
+
+        Assert.Equal(
+            Delay(Ask($"{question} --designs flchain {Sharded}"), "flchain-with-both-keys"),
+            Delay(Ask($"{question} --variant R:~scheme=flchain,gmuc.shards=2 {Sharded}"), "r-with-both-keys"));
+    }
+
+    [Fact]
     public void A_variant_of_a_file_is_taken_apart_and_the_stored_configuration_repeats_that()
     {
         var file = Path.Combine(Directory.CreateDirectory(scratch.NewFolder()).FullName, "mine.yaml");
