@@ -40,7 +40,7 @@ internal static class RecoveryText
         ];
         var hasVotes = dated.Any(fault => !fault.Kind.LastsEpisodes);
         var text = $"Mean times and energies are those of a long operation with the lasting faults{rotations}{source}."
-            + (hasPassing ? " They leave out the faults of sites that end." : "")
+            + (hasPassing ? " What the faults of sites that end cost your episodes is added." : "")
             + (dated.Length > 0 ? " A fault with a stop counts in the episodes that it hits without timeouts." : "")
             + (hasVotes ? " A timed fault of votes counts only in the episodes that it covers whole." : "");
         if (costs.Length == 0)

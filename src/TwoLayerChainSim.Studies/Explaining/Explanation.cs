@@ -131,12 +131,18 @@ internal sealed class Explainer(
         int? number, int threads, CancellationToken cancellation, bool areKindsEnough = false, int? task = null)
     {
         task ??= Load.HasUnequalTasks ? Load.GroupTasksBySize()[0].First() : null;
+        EpisodeReport? stalled = null;
         if (number is null && !HasTotalLoad && !Load.HasUnequalTasks && LastingFaults.List(scenario).Any())
         {
-            _recovery = FindRecovery(cancellation);
+            (_recovery, stalled) = FindRecovery(task, cancellation);
         }
 
         var steady = number is null ? ListSteadyEpisodes(task, cancellation).MaxBy(report => report.Delay.Total) : null;
+        if (stalled?.Delay.Total > steady?.Delay.Total)
+        {
+            (_recovery, steady, number, task) = (null, null, stalled.Episode, stalled.Task);
+        }
+
         var (explained, path, recordedRun) =
             FindLongestEpisode(steady?.Episode ?? number, steady?.Task ?? task, cancellation);
         var names = new CauseNames(recordedRun.World);
@@ -252,10 +258,17 @@ internal sealed class Explainer(
         return recording;
     }
 
-    /// <summary>Returns null if the design does not notice the lasting faults, or if they stop it in time.</summary>
-    private RecoveryWindow? FindRecovery(CancellationToken cancellation)
+    /// <summary>Finds the episodes of a long operation, and the longest one with a passing fault.</summary>
+    private (RecoveryWindow? Window, EpisodeReport? Stalled) FindRecovery(int? task, CancellationToken cancellation)
     {
         var own = Execute(new(scenario.Settings.Episodes, world => world), cancellation);
+        var hit = own.Reports.Where(one => (task is null || one.Task == task) && PassingCost.Hits(scenario, one));
+        return (FindWindow(own, cancellation), hit.MaxBy(report => report.Delay.Total));
+    }
+
+    /// <summary>Returns null if the design does not notice the lasting faults, or if they stop it in time.</summary>
+    private RecoveryWindow? FindWindow(EndedRun own, CancellationToken cancellation)
+    {
         if (!RecoveryWindow.IsNeeded(scenario, own))
         {
             return null;

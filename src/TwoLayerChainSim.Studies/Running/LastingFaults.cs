@@ -31,7 +31,7 @@ internal static class LastingFaults
     /// <summary>Returns whether faulty sites lead in turn.</summary>
     public static bool Recur(ResolvedScenario scenario) => scenario.RotatesLeaders && ListOfSites(scenario).Any();
 
-    /// <summary>Lists the faults of sites that end. Their cost comes once, and so is in no long operation.</summary>
+    /// <summary>Lists the faults of sites that end. Their cost comes once, and so is measured apart.</summary>
     public static IEnumerable<FaultSpec> ListPassing(ResolvedScenario scenario) =>
         scenario.Settings.World.Faults.Faults
             .Where(fault => fault.Ends && fault.HitsSites(scenario.Settings.World.MecNodes));

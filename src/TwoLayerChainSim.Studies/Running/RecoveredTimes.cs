@@ -68,22 +68,19 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
             return result with { Activity = AddStop(result.Activity!, longer.Run, longer.Reports) };
         }
 
-        EndedRun AvoidTimeouts(bool keepsOnsets)
-        {
-            var window = RecoveryWindow.AvoidTimeouts(Scenario, keepsOnsets);
-            var change = new RunChange(window.LastEpisode, window.Apply);
-            var run = ChooseFactory(factory).Create(planned.Key.Replication, change: change);
-            return EndedRun.Execute(run, cancellation);
-        }
-
+        EndedRun ExecuteAsked(Func<WorldOptions, WorldOptions> change) => EndedRun.Execute(
+            ChooseFactory(factory).Create(planned.Key.Replication, change: new(Scenario.Settings.Episodes, change)),
+            cancellation);
         if (hasTraces)
         {
-            FollowTraces(AvoidTimeouts(keepsOnsets: false));
+            FollowTraces(ExecuteAsked(RecoveryWindow.AvoidTimeouts(Scenario).Apply));
         }
 
-        var means = _means.Concat(MeasureTimesToTargets(() => AvoidTimeouts(keepsOnsets: true)))
-            .ToDictionary(mean => (mean.Metric.Name, mean.Task));
         var seconds = Select(_means, Metrics.Delay).Max(mean => mean.Value) ?? 0;
+        _means = PassingCost.Add(_means, Scenario, asked, ExecuteAsked, MeasureAsked);
+        var withoutTimeouts = RecoveryWindow.AvoidTimeouts(Scenario, keepsOnsets: true);
+        var means = _means.Concat(MeasureTimesToTargets(() => ExecuteAsked(withoutTimeouts.Apply)))
+            .ToDictionary(mean => (mean.Metric.Name, mean.Task));
         Measurement Replace(Measurement one) =>
             one.Episode is null ? means.GetValueOrDefault((one.Metric.Name, one.Task), one) : one;
         var elapsed =
@@ -178,7 +175,7 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
 
     /// <summary>Returns whether an episode has a fault that the long operation leaves out.</summary>
     private bool HasOneOffFault(EpisodeReport report) =>
-        LastingFaults.ListPassing(Scenario).Any(fault => RecoveryWindow.Touches(fault, report))
+        PassingCost.Hits(Scenario, report)
         || LastingFaults.ListOthers(Scenario).Any(fault => !fault.Kind.LastsEpisodes
             && RecoveryWindow.Touches(fault, report) != RecoveryWindow.Covers(fault, report));
 
@@ -207,6 +204,13 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
         _means = [.. means.Where(IsReplaced).UnionBy(_means, one => (one.Metric, one.Task))];
     }
 
+    private IEnumerable<Measurement> MeasureAsked(EndedRun ended) =>
+        TaskMetrics.Collect(ended.Run, ended.Reports, planned.WarmUpEpisodes).Where(IsReplaced)
+            .Concat(MeasureLatencies(ended.Run));
+
+    private IEnumerable<Measurement> MeasureLatencies(SchemeRun run) =>
+        hasTransactions ? Measurement.Collect(LoadMetrics.All, run.Load!).Where(one => one.Metric.Unit == "s") : [];
+
     private static IEnumerable<Measurement> Select(Measurement[] means, Metric metric) =>
         means.Where(mean => mean.Metric == metric && mean.Task.Length > 0);
 
@@ -217,6 +221,8 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
     private void Measure(EndedRun ended, RecoveryWindow window, bool isOwn)
     {
         var (run, reports, _) = ended;
+        var lastByTask = reports.Concat(run.Load?.TimedEpisodes ?? []).Concat(run.Load?.LaterEpisodes ?? [])
+            .AggregateBy(report => report.Task, 0, (last, report) => Math.Max(last, report.Episode)).ToDictionary();
         _phases = [.. window.Phases.Select(phase => (phase.Asked, MeasurePhase(phase.Timed)))];
 
         // A phase weighs as much as in the user's run. A longer rotation would otherwise dilute its faults.
@@ -227,8 +233,7 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
             let total = (double)parts.Sum(part => part.Value is null ? 0 : part.Weight)
             let value = total == 0 ? null : parts.Sum(part => part.Value * (part.Weight / total))
             select new Measurement(parts.Key.Metric, value, Task: parts.Key.Task);
-        var latencies = hasTransactions ? Measurement.Collect(LoadMetrics.All, run.Load!) : [];
-        _means = [.. weighted, .. latencies.Where(one => one.Metric.Unit == "s")];
+        _means = [.. weighted, .. MeasureLatencies(run)];
 
         // In a rotation, the timeouts of the onset recur.
         var hasElection = !Scenario.RotatesLeaders && LastingFaults.ListOfSites(Scenario).Any();
@@ -237,14 +242,17 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
             .Max(report => (double?)report.Delay.GlobalChain.TotalSeconds) - mean.Value);
         _recovery = new(window.LastEpisode - window.WarmUp, isOwn, Seconds: 0, Math.Max(0, oneOff ?? 0));
 
-        // The last phase includes the further episodes of a fast task.
-        bool IsIn(RecoveryWindow.Episodes timed, int episode) =>
-            (episode > timed.After || timed.After == window.WarmUp)
-            && (episode <= timed.Last || timed.Last == window.LastEpisode);
+        bool IsIn(RecoveryWindow.Episodes timed, EpisodeReport report)
+        {
+            // The last phase includes the further rotations of a fast task.
+            var further = timed.Last == window.LastEpisode ? Math.Max(0, lastByTask[report.Task] - timed.Last) : 0;
+            return (report.Episode > timed.After || timed.After == window.WarmUp)
+                && report.Episode <= timed.Last + further - (further % window.Rotation);
+        }
 
         Measurement[] MeasurePhase(RecoveryWindow.Episodes timed) =>
         [
-            .. TaskMetrics.Collect(run, reports, window.WarmUp, report => IsIn(timed, report.Episode) ? report : null)
+            .. TaskMetrics.Collect(run, reports, window.WarmUp, report => IsIn(timed, report) ? report : null)
                 .Where(IsReplaced),
         ];
     }

@@ -1,5 +1,6 @@
 using TwoLayerChainSim.Commands.Plan.Advice;
 using TwoLayerChainSim.Commands.Plan.Search;
+using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Learning.Quality;
 using TwoLayerChainSim.Model.World;
 using TwoLayerChainSim.Scenarios.Files.Inputs;
@@ -239,14 +240,13 @@ internal sealed class PlanStudy
         }
 
         var longRun = PlanSample.Execute(key, run, [.. quantiles], isLengthened, cancellation);
-        return EndingFaults.NeedOwnRun(factory.Scenario)
-            ? EndingFaults.ChooseWorse(longRun, Targets, ExecuteAsked)
-            : longRun;
+        var episodes = (LongOperation.IsLengthened(factory.Scenario) ? Scenario : factory.Scenario).Settings.Episodes;
+        return new EndingFaults(factory.Scenario, episodes, Targets, ExecuteAsked).ChooseWorst(longRun);
 
-        ReplicationResult ExecuteAsked(bool hasEndingFaults)
+        ReplicationResult ExecuteAsked(Func<FaultSpec, FaultSpec> changeFault)
         {
-            var typed = (LongOperation.IsLengthened(factory.Scenario) ? Scenario : factory.Scenario).Settings;
-            var change = new RunChange(typed.Episodes, world => hasEndingFaults ? world : EndingFaults.Remove(world));
+            var change = new RunChange(
+                episodes, world => world with { Faults = new([.. world.Faults.Faults.Select(changeFault)]) });
             var asked = LongOperation.CreateRun(factory, key.Replication, HasTargets, isIntact, change);
             asked.OmitWarmUp();
             return PlanSample.Execute(key, asked, [.. quantiles], isLengthened: false, cancellation);

@@ -235,7 +235,7 @@ public class LeaderRuleTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 
     [Theory]
     [InlineData("start:~1~h}")]
-    [InlineData("from-episode:~2},{kind:~mec-down,nodes:~[1,2],start:~0.5~s,stop:~60~s}")]
+    [InlineData("from-episode:~6}")]
     public void The_mean_is_that_of_the_lasting_faults_whenever_they_begin(string timing)
     {
         double Measure(string rest) => Ask($"run --sites 7 --devices 14 --consensus hotstuff {Timed} "

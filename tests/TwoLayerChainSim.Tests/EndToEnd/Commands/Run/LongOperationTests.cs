@@ -26,13 +26,49 @@ public class LongOperationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
-    public void Why_leaves_out_a_fault_that_ends_as_the_mean_does()
+    public void Why_explains_the_stall_that_is_in_the_mean()
     {
         var reply = Ask($"why --sites 7 --devices 14 --consensus hotstuff {Timed} --set faults=[{{kind:~mec-down,"
             + "nodes:~[0],from-episode:~2},{kind:~mec-down,nodes:~[1,2],start:~0.5~s,stop:~60~s}]");
 
-        var seconds = double.Parse(Regex.Match(reply.Text, @"its warm-up, took ([\d.]+) s").Groups[1].Value);
-        Assert.InRange(seconds, Timeout, 2 * Timeout);
+        Assert.InRange(double.Parse(Regex.Match(reply.Text, @"took ([\d.]+) s").Groups[1].Value), 59, 70);
+    }
+
+    [Theory]
+    [InlineData("pbft", "{kind:~loss,fraction:~1,probability:~0.01,layer:~global,from-episode:~2}")]
+    [InlineData("pbft", "{kind:~mec-down,nodes:~[6],from-episode:~2}")]
+    [InlineData("hotstuff", "{kind:~mec-down,nodes:~[6],start:~30~s}")]
+    [InlineData("ibft", "{kind:~slow-device,fraction:~1,factor:~10,start:~30~s}")]
+    public void An_outage_that_ends_costs_as_much_with_a_lasting_fault_as_without(string protocol, string lasting)
+    {
+        const string Outage = "{kind:~mec-down,nodes:~[0,1,2],start:~1~s,stop:~60~s}";
+        double Measure(string faults) =>
+            Ask($"run --sites 7 --devices 28 --consensus {protocol} {Timed} --set faults=[{faults}]").Measure("delay");
+
+        var cost = Measure($"{Outage},{lasting}") - Measure(lasting);
+
+        Assert.InRange(cost / (Measure(Outage) - Measure("")), 0.9, 1.1);
+    }
+
+    [Fact]
+    public void A_crash_does_not_shorten_the_mean_with_a_stall()
+    {
+        double Measure(int crashed) => Ask($"run --sites 7 --devices 28 --crashed {crashed} {Timed} "
+            + "--set faults=[{kind:~mec-down,nodes:~[0,1,2],start:~1~s,stop:~60~s}]").Measure("delay");
+
+        Assert.InRange(Measure(1) - Measure(0), 0, 1);
+    }
+
+    [Theory]
+    [InlineData("start:~5~s,stop:~60~s")]
+    [InlineData("start:~1~h,stop:~2~h")]
+    public void No_remedy_escapes_an_outage_by_ending_before_it(string period)
+    {
+        var plan = Ask("plan --sites 7 --devices 28 --deadline 3s --quick --crashed 1 "
+            + $"--set faults=[{{kind:~mec-down,nodes:~[2,3],{period}}}]");
+
+        Assert.Contains("misses your 3 s deadline", plan.Text);
+        Assert.DoesNotContain("parameters", plan.Text);
     }
 
     /// <summary>The stakes are 1, 1/4, 1/9 and so on, or 1, 1/2, 1/3 and so on.</summary>
@@ -125,8 +161,9 @@ public class LongOperationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("to-episode:~1", "")]
     [InlineData("to-episode:~2", ",{kind:~mec-down,nodes:~[3],from-episode:~2}")]
     [InlineData("from-episode:~2,to-episode:~2", ",{kind:~mec-down,nodes:~[0],from-episode:~2}")]
+    [InlineData("from-episode:~40,to-episode:~41", "")]
     [InlineData("stop:~1~s", ",{kind:~mec-down,nodes:~[3],start:~10~min}")]
-    public void A_deadline_must_hold_during_an_early_slowdown(string period, string outage)
+    public void A_deadline_must_hold_during_a_slowdown_that_ends(string period, string outage)
     {
         string Plan(string factor) => Ask("plan --sites 8 --devices 16 --shards 1 --deadline 3s --quick "
             + $"--set faults=[{{kind:~slow-device,fraction:~0.5,factor:~{factor},{period}}}{outage}]").Text;
@@ -176,7 +213,7 @@ public class LongOperationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             + "--set faults=[{kind:~mec-down,nodes:~[1,2],stop:~10~min},{kind:~mec-down,nodes:~[3],start:~1~h}]");
 
         Assert.DoesNotContain("stopped", run.Text);
-        Assert.Contains("They leave out the faults of sites that end.", run.Text);
+        Assert.Contains("What the faults of sites that end cost your episodes is added.", run.Text);
     }
 
     [Fact]
