@@ -79,6 +79,8 @@ internal sealed class AblationStudy
         is { Load.Tasks: 0, Gmuc.Strategy: ShardStrategy.Isolation, Shards: var shards }
         && shards > _deployment.WithVariant(Base).Settings.World.Shards;
 
+    public bool HasUndividedSubject => _deployment.WithVariant(Subject).Settings.World.HasUndividedChain;
+
     public AblatedKey[] Keys { get; }
 
     /// <summary>All rivals get the keys, because only the runs show which is the best with them.</summary>

@@ -77,6 +77,12 @@ internal sealed class AblationAnswer(AblationStudy study, AblationDecision[] dec
             yield return $"The shards of {study.Subject.Name} train separate models; shards=N keeps one model.";
         }
 
+        if (study.SeparatesModels && study.HasUndividedSubject)
+        {
+            yield return $"The channels of {study.Subject.Name} span all sites; gmuc.chains=area confines them to its "
+                + "shards, like the chains of a rival.";
+        }
+
         foreach (var key in study.Keys.Where(key => key.Without == study.Subject))
         {
             yield return $"The scenario already has the variant's value of {key.Name}.";

@@ -63,6 +63,18 @@ public class AblationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             Delay(Ask($"{question} --variant R:~scheme=flchain,gmuc.shards=2 {Sharded}"), "r-with-both-keys"));
     }
 
+    [Theory]
+    [InlineData("", true)]
+    [InlineData(",gmuc.chains=area", false)]
+    public void The_answer_says_if_the_channels_of_a_sharded_variant_span_all_sites(string layout, bool spansAll)
+    {
+        var reply = Ask($"compare {Slow} --sites 8 --designs two-layer --ablation "
+            + $"--variant Mine:~scheme=flchain,gmuc.shards=2{layout}");
+
+        Assert.Contains("The shards of Mine train separate models", reply.Text);
+        Assert.Equal(spansAll, reply.Text.Contains("The channels of Mine span all sites"));
+    }
+
     [Fact]
     public void A_variant_of_a_file_is_taken_apart_and_the_stored_configuration_repeats_that()
     {
