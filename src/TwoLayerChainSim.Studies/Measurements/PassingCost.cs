@@ -13,11 +13,15 @@ internal static class PassingCost
 
     /// <summary>Adds the difference between a run with these faults and one without.</summary>
     /// <param name="asked">The episodes of the user's run.</param>
-    /// <param name="execute">Executes as many episodes in a changed world.</param>
-    /// <param name="measure">Returns the means of a run.</param>
+    /// <param name="rotation">The episodes after which the timeouts of the lasting faults recur.</param>
+    /// <param name="measure">Returns the amounts of a run up to an episode, per episode of the user's.</param>
+    /// <remarks>
+    /// A passing fault shifts the turns, and so may move a lasting timeout across the end of a run. The difference is
+    /// therefore the mean over the ends in one rotation.
+    /// </remarks>
     public static Measurement[] Add(
-        Measurement[] means, ResolvedScenario scenario, EpisodeReport[] asked,
-        Func<Func<WorldOptions, WorldOptions>, EndedRun> execute, Func<EndedRun, IEnumerable<Measurement>> measure)
+        Measurement[] means, ResolvedScenario scenario, EpisodeReport[] asked, int rotation,
+        Func<RunChange, EndedRun> execute, Func<EndedRun, int, IEnumerable<Measurement>> measure)
     {
         var passing = LastingFaults.ListPassing(scenario).ToHashSet();
         int CountMet(IEnumerable<EpisodeReport> reports) =>
@@ -27,26 +31,37 @@ internal static class PassingCost
             return means;
         }
 
+        var (episodes, faults) = (scenario.Settings.Episodes, scenario.Settings.World.Faults.Faults);
+        EndedRun Execute(Func<FaultSpec, FaultSpec> change, bool isAfterElection) => execute(new(
+            episodes + rotation - 1,
+            world => world with { Faults = new([.. faults.Select(change)]), StartsAfterElection = isAfterElection }));
+        FaultSpec Limit(FaultSpec fault) => rotation > 1 && passing.Contains(fault) ? EndWith(fault, asked) : fault;
+
         // A stall can hide an election, so both runs start after it, unless they would then end before a fault.
-        var hit = execute(world => world with { StartsAfterElection = true });
-        hit = CountMet(hit.Reports) < CountMet(asked) ? execute(world => world) : hit;
-        var others = ImmutableArray.CreateRange(
-            scenario.Settings.World.Faults.Faults,
-            fault => passing.Contains(fault) ? fault.TurnOff() : KeepEpisodes(fault, hit.Reports));
-        var spared = execute(world =>
-            world with { Faults = new(others), StartsAfterElection = hit.Run.World.Options.StartsAfterElection });
-        var costs = measure(hit)
-            .Join(measure(spared), Identify, Identify, (with, without) => (Identify(with), with.Value - without.Value))
-            .ToDictionary();
+        var hit = Execute(Limit, isAfterElection: !scenario.RotatesLeaders);
+        hit = CountMet(hit.Reports) < CountMet(asked) ? Execute(Limit, isAfterElection: false) : hit;
+        var spared = Execute(
+            fault => passing.Contains(fault) ? fault.TurnOff() : KeepEpisodes(fault, hit.Reports),
+            hit.Run.World.Options.StartsAfterElection);
+        var costs = (
+            from last in Enumerable.Range(episodes, rotation)
+            from cost in measure(hit, last).Join(
+                measure(spared, last), Identify, Identify, (one, other) => one with { Value = one.Value - other.Value })
+            select cost).ToLookup(Identify, cost => cost.Value);
         return
         [
             .. from mean in means
-               let cost = costs.GetValueOrDefault(Identify(mean)) ?? 0
+               let cost = costs[Identify(mean)].Average() ?? 0
                select mean.Value is { } value ? mean with { Value = Math.Max(0, value + cost) } : mean,
         ];
 
         static (string Metric, string Task) Identify(Measurement one) => (one.Metric.Name, one.Task);
     }
+
+    /// <summary>Lets a fault end with the user's episodes at the latest.</summary>
+    private static FaultSpec EndWith(FaultSpec fault, EpisodeReport[] asked) => fault.Window == FaultWindow.Always
+        ? fault with { LastEpisode = Math.Min(fault.LastEpisode, asked.Max(report => report.Episode)) }
+        : fault with { Window = fault.Window with { End = new[] { fault.Window.End, asked[^1].EndedAt }.Min() } };
 
     /// <summary>Ties a timed fault to the episodes that it has hit, which end sooner without a stall.</summary>
     private static FaultSpec KeepEpisodes(FaultSpec fault, List<EpisodeReport> reports)

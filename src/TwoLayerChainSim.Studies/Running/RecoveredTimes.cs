@@ -21,6 +21,7 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
 
     private Measurement[] _means = [];
     private Recovery? _recovery;
+    private int _rotation;
 
     private ResolvedScenario Scenario => planned.Scenario;
 
@@ -68,18 +69,18 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
             return result with { Activity = AddStop(result.Activity!, longer.Run, longer.Reports) };
         }
 
-        EndedRun ExecuteAsked(Func<WorldOptions, WorldOptions> change) => EndedRun.Execute(
-            ChooseFactory(factory).Create(planned.Key.Replication, change: new(Scenario.Settings.Episodes, change)),
-            cancellation);
+        EndedRun Execute(RunChange change) =>
+            EndedRun.Execute(ChooseFactory(factory).Create(planned.Key.Replication, change: change), cancellation);
+        EndedRun ExecuteAsked(RecoveryWindow window) => Execute(new(window.LastEpisode, window.Apply));
         if (hasTraces)
         {
-            FollowTraces(ExecuteAsked(RecoveryWindow.AvoidTimeouts(Scenario).Apply));
+            FollowTraces(ExecuteAsked(RecoveryWindow.AvoidTimeouts(Scenario)));
         }
 
         var seconds = Select(_means, Metrics.Delay).Max(mean => mean.Value) ?? 0;
-        _means = PassingCost.Add(_means, Scenario, asked, ExecuteAsked, MeasureAsked);
+        _means = PassingCost.Add(_means, Scenario, asked, _rotation, Execute, MeasureUpTo);
         var withoutTimeouts = RecoveryWindow.AvoidTimeouts(Scenario, keepsOnsets: true);
-        var means = _means.Concat(MeasureTimesToTargets(() => ExecuteAsked(withoutTimeouts.Apply)))
+        var means = _means.Concat(MeasureTimesToTargets(() => ExecuteAsked(withoutTimeouts)))
             .ToDictionary(mean => (mean.Metric.Name, mean.Task));
         Measurement Replace(Measurement one) =>
             one.Episode is null ? means.GetValueOrDefault((one.Metric.Name, one.Task), one) : one;
@@ -204,9 +205,15 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
         _means = [.. means.Where(IsReplaced).UnionBy(_means, one => (one.Metric, one.Task))];
     }
 
-    private IEnumerable<Measurement> MeasureAsked(EndedRun ended) =>
-        TaskMetrics.Collect(ended.Run, ended.Reports, planned.WarmUpEpisodes).Where(IsReplaced)
-            .Concat(MeasureLatencies(ended.Run));
+    /// <summary>Spreads the times and energies up to an episode over the user's episodes.</summary>
+    private IEnumerable<Measurement> MeasureUpTo(EndedRun ended, int last)
+    {
+        var warmUp = planned.WarmUpEpisodes;
+        var factor = (double)(last - warmUp) / (Scenario.Settings.Episodes - warmUp);
+        EpisodeReport? Choose(EpisodeReport report) => _rotation == 1 || report.Episode <= last ? report : null;
+        return TaskMetrics.Collect(ended.Run, ended.Reports, warmUp, Choose).Where(IsReplaced)
+            .Select(mean => mean with { Value = mean.Value * factor }).Concat(MeasureLatencies(ended.Run));
+    }
 
     private IEnumerable<Measurement> MeasureLatencies(SchemeRun run) =>
         hasTransactions ? Measurement.Collect(LoadMetrics.All, run.Load!).Where(one => one.Metric.Unit == "s") : [];
@@ -221,6 +228,7 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
     private void Measure(EndedRun ended, RecoveryWindow window, bool isOwn)
     {
         var (run, reports, _) = ended;
+        _rotation = window.Rotation;
         var lastByTask = reports.Concat(run.Load?.TimedEpisodes ?? []).Concat(run.Load?.LaterEpisodes ?? [])
             .AggregateBy(report => report.Task, 0, (last, report) => Math.Max(last, report.Episode)).ToDictionary();
         _phases = [.. window.Phases.Select(phase => (phase.Asked, MeasurePhase(phase.Timed)))];

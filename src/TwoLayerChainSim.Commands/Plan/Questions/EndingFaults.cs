@@ -1,3 +1,4 @@
+using MathNet.Numerics.Statistics;
 using TwoLayerChainSim.Commands.Plan.Search;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Studies.Storage;
@@ -11,36 +12,59 @@ internal sealed class EndingFaults(
     ResolvedScenario scenario, int episodes, ImmutableArray<PlanTarget> targets,
     Func<Func<FaultSpec, FaultSpec>, ReplicationResult> execute)
 {
+    /// <summary>The least time that is assumed for an episode, which takes none if all its sites are down.</summary>
+    private const double MinPaceSeconds = 0.001;
+
     /// <summary>Returns a run of the user's episodes if such faults make it worse than the long one.</summary>
-    /// <remarks>Faster episodes must not escape a fault, so a further run starts at each one that they miss.</remarks>
+    /// <remarks>Faster episodes must not escape a fault, so a further run starts at each onset that is late.</remarks>
     public ReplicationResult ChooseWorst(ReplicationResult longRun)
     {
         // A total load has its own measurement.
         var world = scenario.Settings.World;
-        var ending = world.Faults.Faults.Where(fault => fault is { Ends: true, IsNothing: false }).ToArray();
-        if (ending.Length == 0 || world.Transactions.Total > 0)
+        var faults = world.Faults.Faults.RemoveAll(fault => fault.IsNothing);
+        if (!faults.Any(fault => fault.Ends) || world.Transactions.Total > 0)
         {
             return longRun;
         }
 
         var first = execute(fault => fault);
         var (worst, hits) = (ChooseWorse(longRun, first, fault => fault), first.Activity?.Faults ?? []);
-        var end = SimTime.Zero + SimDuration.FromSeconds(first.Activity?.EndSeconds ?? 0);
-        foreach (var late in ending.Where(fault => fault.BeginsLater && IsMissed(fault)))
+        foreach (var (skipped, start) in faults.Select(fault => FindLateOnset(fault, first)).OfType<Onset>().Distinct())
         {
-            var (skipped, start) =
-                late.Window.Start > SimTime.Zero ? (episodes, late.Window.Start) : (late.FirstEpisode - 1, end);
             FaultSpec Skip(FaultSpec fault) => Advance(fault, skipped, start);
-            var later = execute(Skip);
-            worst = ChooseWorse(worst, later, Skip);
-            hits = AddHits(hits, later, skipped);
+            if (faults.Select(Skip).Any(fault => fault is { Ends: true, IsNothing: false, BeginsLater: false }))
+            {
+                var later = execute(Skip);
+                (worst, hits) = (ChooseWorse(worst, later, Skip), AddHits(hits, later, skipped));
+            }
         }
 
         return worst.Activity is { } own
             ? worst with { Activity = own with { Faults = AddHits(hits, longRun) } }
             : worst;
+    }
 
-        bool IsMissed(FaultSpec fault) => hits.Any(one => one.Name == fault.Name && one.FirstEpisode == 0);
+    /// <summary>Returns null if a run has the whole fault, or has it in nearly all episodes.</summary>
+    private Onset? FindLateOnset(FaultSpec fault, ReplicationResult run)
+    {
+        var hit = run.Activity?.Faults?.FirstOrDefault(one => one.Name == fault.Name && one.FirstEpisode > 0);
+        if (!fault.BeginsLater || hit?.FirstEpisode <= 2 || hit?.LastEpisode < episodes)
+        {
+            return null;
+        }
+
+        // Faults in episodes and faults in seconds meet as they would at the pace of a typical episode.
+        var pace = Math.Max(MinPaceSeconds, run.Delays.DefaultIfEmpty().Median());
+        var end = run.Activity?.EndSeconds ?? 0;
+        if (fault.Window.Start == SimTime.Zero)
+        {
+            var seconds = end + ((fault.FirstEpisode - 1 - episodes) * pace);
+            var start = SimDuration.FromSeconds(Math.Clamp(seconds, 0, FaultWindow.Never.TotalSeconds));
+            return new(fault.FirstEpisode - 1, SimTime.Zero + start);
+        }
+
+        var skipped = hit?.FirstEpisode - 1 ?? episodes + ((fault.Window.Start.TotalSeconds - end) / pace);
+        return new((int)Math.Clamp(skipped, 0, FaultSpec.MaxEpisode), fault.Window.Start);
     }
 
     /// <summary>Returns a fault as a run meets it that begins after some episodes, and at a later time.</summary>
@@ -78,4 +102,7 @@ internal sealed class EndingFaults(
 
         static double MeasureSpeed(ReplicationResult run) => -run.Delays.DefaultIfEmpty().Max();
     }
+
+    /// <summary>The episodes and the time that pass before a fault begins.</summary>
+    private sealed record Onset(int Skipped, SimTime Start);
 }

@@ -113,7 +113,8 @@ internal static class LongOperation
     {
         var (scenario, world) = (factory.Scenario, factory.World);
         var hasUnequalLeaders = world.HasNetwork || world.Attacks.MaliciousMecNodes > 0
-            || LastingFaults.ListOfSites(scenario).Any(fault => fault.Select is { Count: 0, Fraction: 0 });
+            || LastingFaults.ListOfSites(scenario).Concat(LastingFaults.ListPassing(scenario))
+                .Any(fault => fault.Select is { Count: 0, Fraction: 0 });
         return (hasUnequalLeaders && scenario.RotatesLeaders)
             || world.TraceOwners != TraceOwners.None;
     }

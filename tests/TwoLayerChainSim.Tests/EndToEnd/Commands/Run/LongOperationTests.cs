@@ -51,6 +51,29 @@ public class LongOperationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    public void The_cost_of_an_outage_that_ends_has_no_timeout_of_a_lasting_one()
+    {
+        double Measure(int site) => Ask($"run --sites 10 --devices 20 --consensus ibft {Timed} --set faults=["
+            + $"{{kind:~crash,on:~mec-nodes,nodes:~[{site}],from-episode:~2}},"
+            + "{kind:~crash,on:~mec-nodes,nodes:~[2],from-episode:~2,to-episode:~4}]").Measure("delay");
+
+        Assert.InRange(Measure(9) / Measure(5), 0.95, 1.05);
+    }
+
+    [Theory]
+    [InlineData(
+        "--sites 4", "{kind:~mec-down,nodes:~[2],start:~20~s,stop:~5~min},{kind:~mec-down,nodes:~[3],start:~1~min}")]
+    [InlineData("--sites 10 --consensus ibft", "{kind:~crash,on:~mec-nodes,nodes:~[9],start:~1~min,stop:~11~min}")]
+    [InlineData(
+        "--sites 4 --episodes 40", "{kind:~slow-device,fraction:~0.5,factor:~30,from-episode:~40,to-episode:~200}")]
+    public void A_plan_tests_the_worst_part_of_a_fault_that_ends(string deployment, string faults)
+    {
+        var plan = Ask($"plan {deployment} --devices 20 --shards 1 --deadline 3.5s --quick --set faults=[{faults}]");
+
+        Assert.Contains("misses your 3.5 s deadline", plan.Text);
+    }
+
+    [Fact]
     public void A_crash_does_not_shorten_the_mean_with_a_stall()
     {
         double Measure(int crashed) => Ask($"run --sites 7 --devices 28 --crashed {crashed} {Timed} "
