@@ -210,7 +210,11 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
     {
         var warmUp = planned.WarmUpEpisodes;
         var factor = (double)(last - warmUp) / (Scenario.Settings.Episodes - warmUp);
-        EpisodeReport? Choose(EpisodeReport report) => _rotation == 1 || report.Episode <= last ? report : null;
+
+        // A fast task's further episodes count, as they do in any mean.
+        var end = ended.Reports.Where(report => report.Episode <= last).Max(report => report.EndedAt);
+        EpisodeReport? Choose(EpisodeReport report) =>
+            report.Episode <= last || report.EndedAt - report.Delay.Total < end ? report : null;
         return TaskMetrics.Collect(ended.Run, ended.Reports, warmUp, Choose).Where(IsReplaced)
             .Select(mean => mean with { Value = mean.Value * factor }).Concat(MeasureLatencies(ended.Run));
     }

@@ -74,6 +74,19 @@ public class LongOperationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     }
 
     [Fact]
+    public void A_stall_is_spread_over_all_episodes_of_a_fast_task()
+    {
+        const string Outage = "{kind:~mec-down,nodes:~[0,1,2],start:~1~s,stop:~60~s}";
+        const string Lasting = "{kind:~crash,on:~mec-nodes,nodes:~[6],from-episode:~2}";
+        double Measure(string faults) => double.Parse(Ask(
+            $"run --sites 7 --devices 28 --tasks 2 --model-size 100kB,2MB --consensus hotstuff {Timed} "
+            + $"--set faults=[{faults}]").ReadRows("metrics.csv")
+            .Single(row => (row["metric"], row["task"], row["episode"]) == ("delay", "0", ""))["value"]);
+
+        Assert.InRange(Measure($"{Outage},{Lasting}") - Measure(Lasting), 0.1, 0.6 * 59 / 8);
+    }
+
+    [Fact]
     public void A_crash_does_not_shorten_the_mean_with_a_stall()
     {
         double Measure(int crashed) => Ask($"run --sites 7 --devices 28 --crashed {crashed} {Timed} "
