@@ -4,7 +4,7 @@ using TwoLayerChainSim.Model.Schemes.World;
 using TwoLayerChainSim.Scenarios.Files.Inputs;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Studies.Grids;
-using TwoLayerChainSim.Studies.Running;
+using TwoLayerChainSim.Studies.Running.Faults;
 using TwoLayerChainSim.Studies.Statistics;
 using TwoLayerChainSim.Studies.Tables;
 

@@ -1,5 +1,5 @@
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
-using TwoLayerChainSim.Studies.Running;
+using TwoLayerChainSim.Studies.Running.Faults;
 
 namespace TwoLayerChainSim.Answers.Findings;
 

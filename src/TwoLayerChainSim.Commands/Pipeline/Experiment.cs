@@ -6,6 +6,7 @@ using TwoLayerChainSim.Scenarios.Settings;
 using TwoLayerChainSim.Scenarios.Validation;
 using TwoLayerChainSim.Studies.Grids.Forecasts;
 using TwoLayerChainSim.Studies.Running;
+using TwoLayerChainSim.Studies.Running.Faults;
 using TwoLayerChainSim.Studies.Storage;
 using TwoLayerChainSim.Studies.Tables;
 

@@ -7,6 +7,7 @@ using TwoLayerChainSim.Studies.Grids;
 using TwoLayerChainSim.Studies.Measurements;
 using TwoLayerChainSim.Studies.Programs;
 using TwoLayerChainSim.Studies.Running;
+using TwoLayerChainSim.Studies.Running.Faults;
 using TwoLayerChainSim.Studies.Statistics;
 using TwoLayerChainSim.Studies.Storage;
 

@@ -4,6 +4,7 @@ using TwoLayerChainSim.Model.World.Traces;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Studies.Grids.Forecasts;
 using TwoLayerChainSim.Studies.Running;
+using TwoLayerChainSim.Studies.Running.Faults;
 
 namespace TwoLayerChainSim.Commands.Plan.Questions;
 

@@ -1,7 +1,7 @@
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
-using TwoLayerChainSim.Studies.Running;
+using TwoLayerChainSim.Studies.Measurements;
 
-namespace TwoLayerChainSim.Studies.Measurements;
+namespace TwoLayerChainSim.Studies.Running.Faults;
 
 /// <summary>What the faults of sites that end add to the means of the user's episodes.</summary>
 /// <remarks>The means of a run without lasting faults have that cost, and all means must be comparable.</remarks>

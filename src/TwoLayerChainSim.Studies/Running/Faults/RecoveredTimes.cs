@@ -3,7 +3,7 @@ using TwoLayerChainSim.Studies.Grids;
 using TwoLayerChainSim.Studies.Measurements;
 using TwoLayerChainSim.Studies.Storage;
 
-namespace TwoLayerChainSim.Studies.Running;
+namespace TwoLayerChainSim.Studies.Running.Faults;
 
 /// <summary>The mean times and energies under lasting faults: after their onset, and over whole rotations.</summary>
 /// <param name="asked">The episodes that the user asked for.</param>

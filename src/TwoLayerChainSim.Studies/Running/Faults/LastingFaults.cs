@@ -3,7 +3,7 @@ using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Schemes.World.Shards;
 
-namespace TwoLayerChainSim.Studies.Running;
+namespace TwoLayerChainSim.Studies.Running.Faults;
 
 /// <summary>The faults that begin once and never end, and the period of their delays.</summary>
 internal static class LastingFaults

@@ -2,7 +2,7 @@ using MathNet.Numerics;
 using TwoLayerChainSim.Engine.Numerics;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
-namespace TwoLayerChainSim.Studies.Running;
+namespace TwoLayerChainSim.Studies.Running.Faults;
 
 /// <summary>The episodes that stand for a long operation with the lasting faults.</summary>
 /// <param name="Faults">The faults of a run that has those episodes.</param>
