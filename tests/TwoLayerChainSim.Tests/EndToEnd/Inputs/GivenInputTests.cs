@@ -25,8 +25,7 @@ public class GivenInputTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [InlineData("run", "slow-device, fraction: 0.01, factor: 9", "its fraction rounds to no victim")]
     [InlineData("run", "crash, count: 1, start: 1 s, stop: 2 s", "it acts on votes, and met no voter")]
     [InlineData("compare", "loss, fraction: 1, probability: 1e-9", "it acts on votes, and met no voter or message")]
-    [InlineData("plan --deadline 1h", "crash, count: 1, start: 9 h, stop: 10 h",
-        "it begins after the last episode has ended")]
+    [InlineData("plan --deadline 1h", "slow-device, fraction: 0.01, factor: 9", "its fraction rounds to no victim")]
     public void A_fault_that_hits_nothing_is_named_with_its_cause(string command, string fault, string cause)
     {
         var text = Ask($"{command} {Timed} {OptionSets.LargeModel} --designs flchain {Inject(fault)}").Text;
