@@ -48,7 +48,10 @@ public class AblationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         var reply = Ask($"compare {Slow.Replace("16", "32")} --sites {sites} --designs flchain "
             + "--variant Mine:~scheme=two-layer,gmuc.shards=2 --ablation");
         var oneShard = Ask($"compare {Slow} --sites 4 --designs flchain,two-layer");
+        var plain = Ask($"compare {Slow.Replace("16", "32")} --sites {sites} --designs flchain "
+            + "--variant Same:~scheme=flchain,gmuc.shards=2,gmuc.chains=area");
 
+        Assert.Equal(Delay(plain, "same"), Delay(reply, "flchain-with-gmuc-shards"));
         Assert.InRange(Delay(reply, "flchain-with-gmuc-shards") / Delay(oneShard, "flchain"), 0.9, 1.1);
     }
 
