@@ -65,8 +65,8 @@ internal static class Counterparts
     public static Variant ConfineChannels(Variant rival, ScenarioSettings settings, SchemeEntry scheme)
     {
         var shards = rival.Changes.FirstOrDefault(change => change.Key.Path == Flag.Shards.Key);
-        var isConfined = settings.World is { Load.Tasks: 0, Gmuc.Strategy: ShardStrategy.Isolation }
-            && settings.World is { Shards: > 1, HasUndividedChain: false };
+        var isConfined = settings.World
+            is { Load.Tasks: 0, Gmuc.Strategy: ShardStrategy.Isolation, Shards: > 1, HasUndividedChain: false };
         if (shards is null || !isConfined || !scheme.Reads(ChannelKey))
         {
             return rival;

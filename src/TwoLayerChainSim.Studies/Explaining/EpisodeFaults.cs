@@ -57,7 +57,7 @@ internal sealed class EpisodeFaults(WorldOptions options, EpisodeReport episode,
     {
         if (AreRemovedWhole)
         {
-            return fault with { LastEpisode = 0 };
+            return fault.TurnOff();
         }
 
         return fault.Window == FaultWindow.Always

@@ -98,7 +98,7 @@ internal sealed class EndingFaults(
 
         FaultSpec Spare(FaultSpec fault) => fault.Ends ? fault.TurnOff() : change(fault);
 
-        double Score(ReplicationResult run) => targets.Sum(target => target.Score(PlanSample.FromResult(run)));
+        double Score(ReplicationResult run) => PlanTarget.SumScores(targets, PlanSample.FromResult(run));
 
         static double MeasureSpeed(ReplicationResult run) => -run.Delays.DefaultIfEmpty().Max();
     }

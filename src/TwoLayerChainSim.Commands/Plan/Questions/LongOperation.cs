@@ -102,8 +102,8 @@ internal static class LongOperation
         var lasting = LastingFaults.List(scenario).ToHashSet();
         var passing = LastingFaults.ListPassing(scenario).ToHashSet();
         var isEarlier = LastingFaults.ListOfSites(scenario).Any(fault => Move(fault) != fault);
-        return new(ImmutableArray.CreateRange(faults.Faults, fault =>
-            lasting.Contains(fault) ? Move(fault) : isEarlier && passing.Contains(fault) ? fault.TurnOff() : fault));
+        return faults.Change(fault =>
+            lasting.Contains(fault) ? Move(fault) : isEarlier && passing.Contains(fault) ? fault.TurnOff() : fault);
 
         FaultSpec Move(FaultSpec fault) =>
             LastingFaults.MakeLasting(fault, beginsAtOnce: fault.FirstEpisode == 1 || !IsLengthened(scenario));

@@ -61,7 +61,7 @@ internal static class OutageRounds
         var updates = new Measurement(Metrics.Aggregated, sample.Updates);
         return up.WithMeasurements([.. up.Measurements.Select(one => one.Metric == updates.Metric ? updates : one)]);
 
-        double Score(ReplicationResult run) => targets.Sum(target => target.Score(PlanSample.FromResult(run)));
+        double Score(ReplicationResult run) => PlanTarget.SumScores(targets, PlanSample.FromResult(run));
     }
 
     /// <summary>Removes the question's outage from a world that has it.</summary>

@@ -245,8 +245,7 @@ internal sealed class PlanStudy
 
         ReplicationResult ExecuteAsked(Func<FaultSpec, FaultSpec> changeFault)
         {
-            var change = new RunChange(
-                episodes, world => world with { Faults = new([.. world.Faults.Faults.Select(changeFault)]) });
+            var change = new RunChange(episodes, world => world with { Faults = world.Faults.Change(changeFault) });
             var asked = LongOperation.CreateRun(factory, key.Replication, HasTargets, isIntact, change);
             asked.OmitWarmUp();
             return PlanSample.Execute(key, asked, [.. quantiles], isLengthened: false, cancellation);

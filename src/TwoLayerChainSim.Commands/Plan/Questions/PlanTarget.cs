@@ -141,6 +141,10 @@ internal sealed partial record PlanTarget(
         Measure = runs => Measure([.. runs.Select(run => run.OfTask(task))]),
     };
 
+    /// <summary>Adds up the scores of a run, to tell the worse of two.</summary>
+    public static double SumScores(IEnumerable<PlanTarget> targets, PlanSample run) =>
+        targets.Sum(target => target.Score(run));
+
     private static PlanTarget CreateAccuracy(string text, double least) => new(
         text, PlanReason.TooInaccurate, Unit: "", least,
         EpisodesPerSecond: _ => 0,

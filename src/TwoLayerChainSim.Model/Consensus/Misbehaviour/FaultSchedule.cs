@@ -76,7 +76,7 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
     /// <summary>Returns true if a site is down once all faults have begun, and those that end have ended.</summary>
     internal bool IsDownForGood(int mec) =>
         plan.Faults.Where((fault, i) => fault.Kind == MecOutage.Entry && _victimFlags[i][mec])
-            .Any(fault => fault is { Ends: false, IsNothing: false })
+            .Any(fault => fault.IsPermanent)
         || Cuts?.IsCutOffForGood(mec) == true;
 
     /// <summary>Returns true if nothing but a one-way partition keeps a site out, so that it misses no block.</summary>

@@ -105,6 +105,9 @@ public sealed record FaultSpec
     /// <summary>True if the scenario gives the fault a last episode or a time at which it stops.</summary>
     internal bool Ends => LastEpisode < MaxEpisode || Window.End < FaultWindow.Never;
 
+    /// <summary>True if the fault has an effect, and no end.</summary>
+    internal bool IsPermanent => !Ends && !IsNothing;
+
     /// <summary>True if the fault is not active at the start of a run.</summary>
     internal bool BeginsLater => FirstEpisode > 1 || Window.Start > SimTime.Zero;
 
@@ -247,6 +250,9 @@ public sealed record FaultPlan(ImmutableArray<FaultSpec> Faults)
     public static FaultPlan Of(params ImmutableArray<FaultSpec> faults) => new(faults);
 
     /// <summary>Lists the faults that never end, and have an onset: they hit sites, or they begin later.</summary>
-    internal IEnumerable<FaultSpec> ListLasting(int sites) => Faults.Where(
-        fault => fault is { Ends: false, IsNothing: false } && (fault.BeginsLater || fault.HitsSites(sites)));
+    internal IEnumerable<FaultSpec> ListLasting(int sites) =>
+        Faults.Where(fault => fault.IsPermanent && (fault.BeginsLater || fault.HitsSites(sites)));
+
+    /// <summary>Returns the plan with a change to each fault.</summary>
+    internal FaultPlan Change(Func<FaultSpec, FaultSpec> change) => new(ImmutableArray.CreateRange(Faults, change));
 }

@@ -67,14 +67,14 @@ internal sealed class LinkCuts(
     /// <summary>Lists the sites that the lasting cuts of links separate from the largest part.</summary>
     public IEnumerable<int> ListSitesWithoutLastingRoute()
     {
-        var (routes, centre) = FindRemainder(IsLasting);
+        var (routes, centre) = FindRemainder(fault => fault.IsPermanent);
         return Enumerable.Range(0, topology.Cells.Length)
             .Where(site => !routes.AreConnected(GetNode(site), GetNode(centre)));
     }
 
     /// <summary>Returns true if the cuts and partitions that never end cut a site off.</summary>
     public bool IsCutOffForGood(int site) => ListSitesWithoutLastingRoute().Contains(site)
-        || (!partitions.Faults.IsEmpty && partitions.ListObstacles(site, server: null, IsLasting).Length > 0);
+        || partitions.ListObstacles(site, server: null, fault => fault.IsPermanent).Length > 0;
 
     /// <summary>Returns true if a partition cuts a site off.</summary>
     public bool IsPartitioned(int site, int episode, SimTime time) => ListObstacles(site, episode, time).Length > 0;
@@ -98,8 +98,6 @@ internal sealed class LinkCuts(
 
         return outages;
     }
-
-    private static bool IsLasting(FaultSpec fault) => fault is { Ends: false, IsNothing: false };
 
     private bool LacksRoute(int site, int episode, SimTime time)
     {

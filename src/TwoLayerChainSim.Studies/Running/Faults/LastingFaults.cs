@@ -115,9 +115,9 @@ internal static class LastingFaults
         ResolvedScenario scenario, Func<FaultSpec, FaultSpec> changeLasting, Func<FaultSpec, FaultSpec> changeOther)
     {
         var (lasting, passing) = (List(scenario).ToHashSet(), ListPassing(scenario).ToHashSet());
-        return new(ImmutableArray.CreateRange(scenario.Settings.World.Faults.Faults, fault =>
+        return scenario.Settings.World.Faults.Change(fault =>
             lasting.Contains(fault) ? changeLasting(fault)
             : passing.Contains(fault) ? fault.TurnOff()
-            : changeOther(fault)));
+            : changeOther(fault));
     }
 }

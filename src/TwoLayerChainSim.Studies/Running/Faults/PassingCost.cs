@@ -31,10 +31,10 @@ internal static class PassingCost
             return means;
         }
 
-        var (episodes, faults) = (scenario.Settings.Episodes, scenario.Settings.World.Faults.Faults);
+        var (episodes, faults) = (scenario.Settings.Episodes, scenario.Settings.World.Faults);
         EndedRun Execute(Func<FaultSpec, FaultSpec> change, bool isAfterElection) => execute(new(
             episodes + rotation - 1,
-            world => world with { Faults = new([.. faults.Select(change)]), StartsAfterElection = isAfterElection }));
+            world => world with { Faults = faults.Change(change), StartsAfterElection = isAfterElection }));
         FaultSpec Limit(FaultSpec fault) => rotation > 1 && passing.Contains(fault) ? EndWith(fault, asked) : fault;
 
         // A stall can hide an election, so both runs start after it, unless they would then end before a fault.
