@@ -199,7 +199,10 @@ internal sealed class AblationStudy
         Variant GiveKeys(string[] names) => names.Contains(Flag.Shards.Key)
             ? Counterparts.ConfineChannels(Give(rival, subject, names), settings, scheme)
             : Give(rival, subject, names);
-        bool Reads(string key) => key == Flag.Shards.Key ? plain.Settings.HasAreaShards : scheme.Reads(key);
+
+        // Only some designs divide one task by area, but any design can give each shard a task of its own.
+        bool Reads(string key) =>
+            key == Flag.Shards.Key && settings.World.Load.Tasks > 0 ? plain.Settings.HasAreaShards : scheme.Reads(key);
         bool IsValid(string[] names) => Resolve(GiveKeys(names)) is not null;
         string[] read = [.. ListKeys(subject).Where(name => Flag.GetKeys(name).Any(Reads))];
         if (!IsValid(read))

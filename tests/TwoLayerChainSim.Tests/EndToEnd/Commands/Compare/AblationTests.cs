@@ -55,6 +55,20 @@ public class AblationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.InRange(Delay(reply, "flchain-with-gmuc-shards") / Delay(oneShard, "flchain"), 0.9, 1.1);
     }
 
+    [Theory]
+    [InlineData("scheme=central", "")]
+    [InlineData("scheme=blockfl", "")]
+    [InlineData("scheme=flchain,flchain.mode=asynchronous", ",gmuc.chains=area")]
+    public void A_rival_that_cannot_divide_a_task_gets_isolated_shards(string rival, string layout)
+    {
+        var question = $"compare {Slow.Replace("16", "32")} --sites 8 --variant R:~{rival}";
+
+        var reply = Ask($"{question} --variant Mine:~scheme=two-layer,gmuc.shards=2 --ablation");
+
+        var plain = Ask($"{question} --variant Same:~{rival},gmuc.shards=2{layout}");
+        Assert.Equal(Delay(plain, "same"), Delay(reply, "r-with-gmuc-shards"));
+    }
+
     [Fact]
     public void A_rival_that_has_the_shards_already_is_confined_to_them_too()
     {
