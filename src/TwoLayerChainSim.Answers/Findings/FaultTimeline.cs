@@ -138,13 +138,12 @@ internal static class FaultTimeline
         // The mean under a total load is that of the steady state, which follows the onset too.
         var isSteady = point.Settings.World.Transactions.Total > 0
             && LastingFaults.List(point.Run.Scenario).Any(faults.Contains);
-        var lasting = isSteady
-            ? means.Episodes.Max(entry => means.GetMean(entry.Task, episode: null, Metrics.Delay))
-            : point.Counts.Average(run => run.Recovery?.Seconds);
+        var mean = means.Episodes.Max(entry => means.GetMean(entry.Task, episode: null, Metrics.Delay));
+        var lasting = isSteady ? mean : point.Counts.Average(run => run.Recovery?.Seconds);
         var longRun = lasting is null ? "" : $" In the long run, one takes {EstimateText.Seconds(lasting.Value)}.";
         var remark = longRun + DescribeLongest(phases);
         return (table, stalled.Length == 0
-            ? $"No episode stalls under {acting}{DescribeSlowdown(phases, lasting)}.{remark}"
+            ? $"No episode stalls under {acting}{DescribeSlowdown(phases, lasting is null ? null : mean)}.{remark}"
             : $"{subject} stalls in {episodes} {Phrases.JoinFirst(stalled.Select(FormatNumbers))}{runs}{recovery}.");
     }
 
@@ -168,7 +167,7 @@ internal static class FaultTimeline
     }
 
     /// <summary>Returns a clause if the episodes with faults take much longer than those without.</summary>
-    /// <param name="lasting">The seconds of an episode after the recovery from lasting faults, if known.</param>
+    /// <param name="lasting">The mean seconds of an episode under lasting faults; null without them.</param>
     private static string DescribeSlowdown(List<List<Episode>> phases, double? lasting)
     {
         var seconds = phases.SelectMany(phase => phase).ToLookup(one => one.Faults.Length > 0, one => one.Seconds);
@@ -268,7 +267,8 @@ internal static class FaultTimeline
             return fault.FirstEpisode == 1 ? "throughout" : $"from episode {fault.FirstEpisode} on";
         }
 
-        var episodes = isLengthened ? int.MaxValue : point.Settings.Episodes;
+        var isTestedLater = fault.Ends && fault.FirstEpisode > point.Settings.Episodes;
+        var episodes = isLengthened || isTestedLater ? int.MaxValue : point.Settings.Episodes;
         var last = Math.Min(fault.LastEpisode, episodes);
         return (last - fault.FirstEpisode + 1) switch
         {

@@ -31,18 +31,9 @@ internal static class RecoveryText
                where cost > 0
                select cost,
         ];
-        var hasPassing = timed.Any(
-            point => LastingFaults.ListPassing(point.Run.Scenario).Any(fault => !point.IsMissedBy(fault)));
-        FaultSpec[] dated =
-        [
-            .. timed.SelectMany(point => LastingFaults.ListOthers(point.Run.Scenario)
-                .Where(fault => fault.Window != FaultWindow.Always && !point.IsMissedBy(fault))),
-        ];
-        var hasVotes = dated.Any(fault => !fault.Kind.LastsEpisodes);
+        var hasPassing = timed.Any(point => point.Faults.Any(fault => fault.Ends && !point.IsMissedBy(fault)));
         var text = $"Mean times and energies are those of a long operation with the lasting faults{rotations}{source}."
-            + (hasPassing ? " What the faults of sites that end cost your episodes is added." : "")
-            + (dated.Length > 0 ? " A fault with a stop counts in the episodes that it hits without timeouts." : "")
-            + (hasVotes ? " A timed fault of votes counts only in the episodes that it covers whole." : "");
+            + (hasPassing ? " What the faults that end cost your episodes is added." : "");
         if (costs.Length == 0)
         {
             return text;

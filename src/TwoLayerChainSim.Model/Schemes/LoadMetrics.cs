@@ -137,13 +137,14 @@ internal static class LoadMetrics
     private static string ListStationCodes() =>
         string.Join(", ", Enum.GetValues<StationKind>().Select(kind => $"{(int)kind} {GetName(kind)}"));
 
+    /// <summary>Those of <see cref="All"/> that follow from the episodes' durations.</summary>
+    public static ImmutableArray<Metric<LoadReport>> OfDelays { get; } =
+        [MeanDelay, DelayOfHalf, DelayOfMost, Throughput];
+
     /// <summary>The metrics that every run with shared MEC nodes reports.</summary>
     public static ImmutableArray<Metric<LoadReport>> All { get; } =
     [
-        MeanDelay,
-        DelayOfHalf,
-        DelayOfMost,
-        Throughput,
+        .. OfDelays,
         new("throughput_updates", "1/s", "Updates aggregated per second, all tasks together.",
             report => report.Updates / report.Length.TotalSeconds),
         ChainWait,

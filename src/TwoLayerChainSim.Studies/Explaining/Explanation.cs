@@ -110,9 +110,7 @@ internal sealed class Explainer(
             return [];
         }
 
-        var episodes = _recovery is null
-            ? scenario.Settings.Episodes
-            : _recovery.Onset + (_recovery.Rotation * _recovery.Phases.Length);
+        var episodes = _recovery is null ? scenario.Settings.Episodes : _recovery.Onset + _recovery.Rotation;
         var (run, reports, _) = Execute(ChangeRun(episodes, world), cancellation, change);
         var steady = HasTotalLoad
             ? run.Load?.SteadyEpisodes ?? []
@@ -263,12 +261,16 @@ internal sealed class Explainer(
     private (RecoveryWindow? Window, EpisodeReport? Stalled) FindRecovery(int? task, CancellationToken cancellation)
     {
         var own = Execute(new(scenario.Settings.Episodes, world => world), cancellation);
-        var hit = own.Reports.Where(one => (task is null || one.Task == task) && PassingCost.Hits(scenario, one));
-        return (FindWindow(own, cancellation), hit.MaxBy(report => report.Delay.Total));
+        var passing = new PassingFaults(scenario, own.Reports);
+
+        // An election is not behind the mean, so a vote counts only if such a fault may have delayed it.
+        var stalled = own.Reports.Where(one => (task is null || one.Task == task) && passing.Hit(one))
+            .MaxBy(one => passing.CountOnVotes(one) > 0 ? one.Delay.Total : one.Delay.Total - one.Delay.GlobalChain);
+        return (FindWindow(own, passing, cancellation), stalled);
     }
 
     /// <summary>Returns null if the design does not notice the lasting faults, or if they stop it in time.</summary>
-    private RecoveryWindow? FindWindow(EndedRun own, CancellationToken cancellation)
+    private RecoveryWindow? FindWindow(EndedRun own, PassingFaults passing, CancellationToken cancellation)
     {
         if (!RecoveryWindow.IsNeeded(scenario, own))
         {
@@ -279,12 +281,11 @@ internal sealed class Explainer(
         if (RecoveryWindow.HasTraces(own.Run) && !RecoveryWindow.HasRecurringTimeouts(scenario)
             && LastingFaults.ListOfSites(scenario).All(fault => fault.IsOutage))
         {
-            return RecoveryWindow.AvoidTimeouts(scenario);
+            return RecoveryWindow.AvoidTimeouts(scenario, passing);
         }
 
-        return RecoveryWindow.FindOwn(scenario, own) ?? RecoveryWindow.Simulate(
-            scenario, own.Reports, change => Execute(change, cancellation),
-            schedule: (window, phases) => (window.Onset, [.. phases.Select(_ => window.Rotation)]));
+        return RecoveryWindow.FindOwn(scenario, own)
+            ?? RecoveryWindow.Simulate(scenario, passing, change => Execute(change, cancellation));
     }
 
     /// <summary>Gives a world the faults behind the mean delay.</summary>

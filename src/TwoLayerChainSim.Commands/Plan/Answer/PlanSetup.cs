@@ -3,6 +3,7 @@ using TwoLayerChainSim.Answers.Formatting;
 using TwoLayerChainSim.Commands.Plan.Questions;
 using TwoLayerChainSim.Commands.Plan.Results;
 using TwoLayerChainSim.Commands.Plan.Search;
+using TwoLayerChainSim.Studies.Running.Faults;
 
 namespace TwoLayerChainSim.Commands.Plan.Answer;
 
@@ -88,7 +89,13 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
             full.Add($"Timed: the last {timed} of {episodes} episodes, since {reason}.");
         }
 
-        if (Scenario is { Settings: { Plan.Outages: > 0, World.Transactions.Total: 0 }, RotatesLeaders: false }
+        if (EndingFaults.AreTested(Scenario) && _state.Runs > 0)
+        {
+            Add("Of the periods with different faults, the worst counts, however short it is.", isInBrief: true);
+        }
+
+        var hasFailures = Scenario.Settings.Plan.Outages > 0 || LastingFaults.ListEndingOfSites(Scenario).Any();
+        if (hasFailures && Scenario is { Settings.World.Transactions.Total: 0, RotatesLeaders: false }
             && Scenario.Uses(ChainOptions.LeaderKey) && Scenario.Settings.World.Chain.Leader != LeaderOrder.First)
         {
             var world = Scenario.Settings.World;

@@ -1,6 +1,9 @@
 using MathNet.Numerics.Statistics;
 using TwoLayerChainSim.Commands.Plan.Search;
+using TwoLayerChainSim.Engine.Numerics;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
+using TwoLayerChainSim.Studies.Running;
+using TwoLayerChainSim.Studies.Running.Faults;
 using TwoLayerChainSim.Studies.Storage;
 
 namespace TwoLayerChainSim.Commands.Plan.Questions;
@@ -8,41 +11,63 @@ namespace TwoLayerChainSim.Commands.Plan.Questions;
 /// <summary>The test of the targets during faults that end, which a long operation dilutes or leaves out.</summary>
 /// <param name="episodes">The number of episodes that the user has asked for.</param>
 /// <param name="execute">Executes that many episodes without a warm-up, and with a change to each fault.</param>
+/// <param name="measure">Measures a run in the episodes of a period; null stands for all.</param>
 internal sealed class EndingFaults(
     ResolvedScenario scenario, int episodes, ImmutableArray<PlanTarget> targets,
-    Func<Func<FaultSpec, FaultSpec>, ReplicationResult> execute)
+    Func<Func<FaultSpec, FaultSpec>, EndedRun> execute, Func<EndedRun, List<EpisodeReport>?, ReplicationResult> measure)
 {
-    /// <summary>The least time that is assumed for an episode, which takes none if all its sites are down.</summary>
-    private const double MinPaceSeconds = 0.001;
+    /// <remarks>A total load has its own measurement.</remarks>
+    public static bool AreTested(ResolvedScenario scenario) => scenario.Settings.World.Transactions.Total == 0
+        && scenario.Settings.World.Faults.Faults.Any(fault => fault is { Ends: true, IsNothing: false });
 
-    /// <summary>Returns a run of the user's episodes if such faults make it worse than the long one.</summary>
+    /// <summary>Returns a period of the user's episodes if such faults make it worse than the long run.</summary>
     /// <remarks>Faster episodes must not escape a fault, so a further run starts at each onset that is late.</remarks>
     public ReplicationResult ChooseWorst(ReplicationResult longRun)
     {
-        // A total load has its own measurement.
-        var world = scenario.Settings.World;
-        var faults = world.Faults.Faults.RemoveAll(fault => fault.IsNothing);
-        if (!faults.Any(fault => fault.Ends) || world.Transactions.Total > 0)
+        if (!AreTested(scenario))
         {
             return longRun;
         }
 
-        var first = execute(fault => fault);
-        var (worst, hits) = (ChooseWorse(longRun, first, fault => fault), first.Activity?.Faults ?? []);
+        var faults = scenario.Settings.World.Faults.Faults.RemoveAll(fault => fault.IsNothing);
+        var worst = longRun;
+        var first = Test(fault => fault);
+        var hits = first.Activity?.Faults ?? [];
         foreach (var (skipped, start) in faults.Select(fault => FindLateOnset(fault, first)).OfType<Onset>().Distinct())
         {
             FaultSpec Skip(FaultSpec fault) => Advance(fault, skipped, start);
             if (faults.Select(Skip).Any(fault => fault is { Ends: true, IsNothing: false, BeginsLater: false }))
             {
-                var later = execute(Skip);
-                (worst, hits) = (ChooseWorse(worst, later, Skip), AddHits(hits, later, skipped));
+                hits = AddHits(hits, Test(Skip), skipped);
             }
         }
 
         return worst.Activity is { } own
             ? worst with { Activity = own with { Faults = AddHits(hits, longRun) } }
             : worst;
+
+        ReplicationResult Test(Func<FaultSpec, FaultSpec> change)
+        {
+            var hit = execute(change);
+            var spared = new Lazy<EndedRun>(() => execute(fault => fault.Ends ? fault.TurnOff() : change(fault)));
+            worst = ListPeriods(hit).Aggregate(
+                worst, (sofar, period) => ChooseWorse(sofar, hit, period, spared, longRun.Delays.Length));
+            return measure(hit, null);
+        }
     }
+
+    /// <summary>Groups the episodes by their faults. Any others would dilute a stall, which is one episode.</summary>
+    private static IEnumerable<EpisodeReport[]> ListPeriods(EndedRun ended) =>
+        from report in ListEpisodes(ended)
+        let active = ended.Run.World.Options.Faults.Faults.Index()
+            .Where(fault => PassingFaults.Touches(fault.Item, report)).Select(fault => fault.Index)
+        group report by string.Join(',', active) into period
+        select period.ToArray();
+
+    private static IEnumerable<EpisodeReport> ListEpisodes(EndedRun ended) =>
+        ended.Run.Load is { TimedEpisodes: [_, ..] } load
+            ? load.TimedEpisodes.Concat(load.LaterEpisodes)
+            : ended.Reports;
 
     /// <summary>Returns null if a run has the whole fault, or has it in nearly all episodes.</summary>
     private Onset? FindLateOnset(FaultSpec fault, ReplicationResult run)
@@ -54,7 +79,7 @@ internal sealed class EndingFaults(
         }
 
         // Faults in episodes and faults in seconds meet as they would at the pace of a typical episode.
-        var pace = Math.Max(MinPaceSeconds, run.Delays.DefaultIfEmpty().Median());
+        var pace = Math.Max(PlanSample.MinPaceSeconds, run.Delays.DefaultIfEmpty().Median());
         var end = run.Activity?.EndSeconds ?? 0;
         if (fault.Window.Start == SimTime.Zero)
         {
@@ -89,14 +114,23 @@ internal sealed class EndingFaults(
             : added with { FirstEpisode = added.FirstEpisode + skipped, LastEpisode = added.LastEpisode + skipped }),
     ];
 
+    /// <param name="weight">The long run's episodes. A period is repeated to weigh as much in a percentile.</param>
     /// <remarks>A few episodes may also be worse by chance, as with the turn of a dead leader.</remarks>
     private ReplicationResult ChooseWorse(
-        ReplicationResult worst, ReplicationResult hit, Func<FaultSpec, FaultSpec> change)
+        ReplicationResult worst, EndedRun ended, EpisodeReport[] period, Lazy<EndedRun> spared, int weight)
     {
+        var repeats = Math.Max(1, Rounding.Nearest((double)weight / period.Length));
+        var hit = measure(ended, [.. Enumerable.Repeat(period, repeats).SelectMany(once => once)]);
         Func<ReplicationResult, double> rate = Score(hit) == Score(worst) ? MeasureSpeed : Score;
-        return rate(hit) < rate(worst) && rate(hit) < rate(execute(Spare)) ? hit : worst;
+        return rate(hit) < rate(worst) && rate(hit) < rate(MeasureSpared()) ? hit : worst;
 
-        FaultSpec Spare(FaultSpec fault) => fault.Ends ? fault.TurnOff() : change(fault);
+        ReplicationResult MeasureSpared()
+        {
+            var same = ListEpisodes(spared.Value).IntersectBy(period.Select(Identify), Identify).ToList();
+            return measure(spared.Value, same.Count > 0 ? same : null);
+        }
+
+        static (int Task, int Episode) Identify(EpisodeReport report) => (report.Task, report.Episode);
 
         double Score(ReplicationResult run) => PlanTarget.SumScores(targets, PlanSample.FromResult(run));
 

@@ -69,8 +69,9 @@ internal static class LongOperation
         // The first replication stays as other commands run it, so that worst-link.yaml repeats its delay.
         var scenario = factory.Scenario;
         var hasRandomStart = hasTargets && replication > 0 && DependsOnStart(factory);
-        var hasLastingFaults = LastingFaults.List(scenario).Any();
-        var change = hasRandomStart || hasLastingFaults || scenario.Settings.Plan.Outages > 0 || asked is not null
+        var hasFaults = LastingFaults.List(scenario).Concat(LastingFaults.ListEndingOfSites(scenario)).Any()
+            || scenario.Settings.Plan.Outages > 0;
+        var change = hasRandomStart || hasFaults || asked is not null
             ? new RunChange(asked?.Episodes ?? scenario.Settings.Episodes, Change)
             : null;
         var run = factory.Create(replication, change: change);
@@ -84,14 +85,14 @@ internal static class LongOperation
                 : OutageRounds.ChooseSites(world, scenario, replication);
 
             world = (asked?.World(world) ?? world) with { HasRandomStart = hasRandomStart };
-            if (world.Transactions.Total > 0 || !(hasLastingFaults || scenario.Settings.Plan.Outages > 0))
+            if (world.Transactions.Total > 0 || !hasFaults)
             {
                 return world;
             }
 
-            // The one election that a lasting fault causes lies before a long operation.
+            // An election comes once, so it lies before a long operation. An end of its cause makes it no worse.
             var faults = asked is null ? MoveOnsets(scenario, world.Faults) : world.Faults;
-            return world with { Faults = faults, StartsAfterElection = true };
+            return world with { Faults = faults, StartsAfterElection = true, AvoidsEveryElection = true };
         }
     }
 
@@ -100,7 +101,7 @@ internal static class LongOperation
     private static FaultPlan MoveOnsets(ResolvedScenario scenario, FaultPlan faults)
     {
         var lasting = LastingFaults.List(scenario).ToHashSet();
-        var passing = LastingFaults.ListPassing(scenario).ToHashSet();
+        var passing = LastingFaults.ListEndingOfSites(scenario).ToHashSet();
         var isEarlier = LastingFaults.ListOfSites(scenario).Any(fault => Move(fault) != fault);
         return faults.Change(fault =>
             lasting.Contains(fault) ? Move(fault) : isEarlier && passing.Contains(fault) ? fault.TurnOff() : fault);
@@ -114,7 +115,7 @@ internal static class LongOperation
     {
         var (scenario, world) = (factory.Scenario, factory.World);
         var hasUnequalLeaders = world.HasNetwork || world.Attacks.MaliciousMecNodes > 0
-            || LastingFaults.ListOfSites(scenario).Concat(LastingFaults.ListPassing(scenario))
+            || LastingFaults.ListOfSites(scenario).Concat(LastingFaults.ListEndingOfSites(scenario))
                 .Any(fault => fault.Select is { Count: 0, Fraction: 0 });
         return (hasUnequalLeaders && scenario.RotatesLeaders)
             || world.TraceOwners != TraceOwners.None;

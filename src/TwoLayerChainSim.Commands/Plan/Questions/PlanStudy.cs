@@ -241,14 +241,17 @@ internal sealed class PlanStudy
 
         var longRun = PlanSample.Execute(key, run, [.. quantiles], isLengthened, cancellation);
         var episodes = (LongOperation.IsLengthened(factory.Scenario) ? Scenario : factory.Scenario).Settings.Episodes;
-        return new EndingFaults(factory.Scenario, episodes, Targets, ExecuteAsked).ChooseWorst(longRun);
+        return new EndingFaults(
+                factory.Scenario, episodes, Targets, ExecuteAsked,
+                measure: (ended, period) => PlanSample.Measure(key, ended, [.. quantiles], period: period))
+            .ChooseWorst(longRun);
 
-        ReplicationResult ExecuteAsked(Func<FaultSpec, FaultSpec> changeFault)
+        EndedRun ExecuteAsked(Func<FaultSpec, FaultSpec> changeFault)
         {
             var change = new RunChange(episodes, world => world with { Faults = world.Faults.Change(changeFault) });
             var asked = LongOperation.CreateRun(factory, key.Replication, HasTargets, isIntact, change);
             asked.OmitWarmUp();
-            return PlanSample.Execute(key, asked, [.. quantiles], isLengthened: false, cancellation);
+            return EndedRun.Execute(asked, cancellation);
         }
     }
 

@@ -15,6 +15,9 @@ namespace TwoLayerChainSim.Commands.Plan.Search;
 /// <param name="Accuracy">The final accuracy, averaged over the tasks; NaN in a timing-only run.</param>
 internal sealed record PlanSample(ImmutableArray<double> Delays, double EpisodesPerSecond, double Accuracy)
 {
+    /// <summary>The least time that is assumed for an episode, which takes none if all its sites are down.</summary>
+    public const double MinPaceSeconds = 0.001;
+
     /// <summary>The replications that record their loads. A search may make thousands, which differ little.</summary>
     private const int RunsWithLoads = 5;
 
@@ -125,15 +128,24 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
         CancellationToken cancellation)
     {
         run.ReportsExtraEpisodes = isLengthened && run.Tasks.Count == 1;
-        var (_, reports, ledgers) = EndedRun.Execute(run, cancellation);
+        return Measure(key, EndedRun.Execute(run, cancellation), asked, isLengthened);
+    }
+
+    /// <inheritdoc cref="Execute"/>
+    /// <param name="period">The episodes whose times and throughput count; null for all after the warm-up.</param>
+    public static ReplicationResult Measure(
+        RunKey key, EndedRun ended, ImmutableArray<Metric<LoadReport>> asked, bool isLengthened = false,
+        List<EpisodeReport>? period = null)
+    {
+        var (run, reports, ledgers) = ended;
         var lastEpisodes = reports.Where(report => report.Episode == run.Episodes);
         var accuracy = new[] { Metrics.Accuracy, Metrics.BalancedAccuracy, Metrics.BackdoorSuccess }
             .Select(metric => new Measurement(metric, lastEpisodes.Average(metric.Of)))
             .Where(measurement => measurement.Value is not null);
 
-        List<EpisodeReport> timed = run.Load is { TimedEpisodes: [_, ..] inWindow }
+        var timed = period ?? (run.Load is { TimedEpisodes: [_, ..] inWindow }
             ? [.. inWindow.Skip(run.Load.WarmUpEpisodes)]
-            : reports[(isLengthened ? run.Load?.WarmUpEpisodes ?? 0 : 0)..];
+            : reports[(isLengthened ? run.Load?.WarmUpEpisodes ?? 0 : 0)..]);
         var byTask = run.Load is { HasUnequalTasks: true } ? timed.ToLookup(report => report.Task) : null;
 
         // A task without an episode in the window has at least its first one.
@@ -150,21 +162,34 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
         Measurement[] ofRun;
         IEnumerable<double> delays;
 
+        // In a period, each task runs its episodes back to back.
+        var periodSeconds = period?.Count / (byTask is null
+            ? run.World.Options.Tasks / GetPace(timed)
+            : run.Tasks.Select((_, task) => 1 / GetPace(ListTimed(task))).Sum());
         if (run.Load is { } load)
         {
-            ofRun = [.. Measurement.Collect(LoadMetrics.All.Union(asked), load)];
+            var during = period is null ? load : load with
+            {
+                Delays = [.. period.Select(report => report.Delay.Total).Order()],
+                Length = SimDuration.FromSeconds(periodSeconds!.Value),
+            };
+            ofRun =
+            [
+                .. LoadMetrics.All.Union(asked).SelectMany(metric => Measurement.Collect(
+                    [metric], LoadMetrics.OfDelays.Contains(metric) || asked.Contains(metric) ? during : load)),
+            ];
             delays = byTask is null
-                ? load.Delays.Select(delay => delay.TotalSeconds)
+                ? during.Delays.Select(delay => delay.TotalSeconds)
                 : run.Tasks.SelectMany((_, task) => ListTimed(task), (_, report) => report.Delay.Total.TotalSeconds);
         }
         else
         {
-            delays = reports.Select(report => report.Delay.Total.TotalSeconds);
-            var seconds = (reports.Max(report => report.EndedAt) - SimTime.Zero).TotalSeconds;
+            delays = (period ?? reports).Select(report => report.Delay.Total.TotalSeconds);
+            var seconds = periodSeconds ?? (reports.Max(report => report.EndedAt) - SimTime.Zero).TotalSeconds;
             ofRun =
             [
                 new Measurement(Metrics.Delay, delays.Average()),
-                new Measurement(LoadMetrics.Throughput, reports.Count / seconds),
+                new Measurement(LoadMetrics.Throughput, delays.Count() / seconds),
             ];
         }
 
@@ -180,6 +205,9 @@ internal sealed record PlanSample(ImmutableArray<double> Delays, double Episodes
             },
             Captured = reports.Sum(report => report.Counts.Captured),
         };
+
+        static double GetPace(IEnumerable<EpisodeReport> episodes) =>
+            Math.Max(MinPaceSeconds, episodes.Average(report => report.Delay.Total.TotalSeconds));
 
         double CountPhysical(EpisodeCounts counts) => counts.Selected - counts.SelectedMalicious
             + ((double)counts.SelectedMalicious / run.World.Options.Attacks.SybilIdentities);

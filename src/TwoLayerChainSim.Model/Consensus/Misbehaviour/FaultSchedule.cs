@@ -73,11 +73,18 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
         IsDownWithoutOwnFault(mec, episode, start)
         || (_hasOutages && GetActiveFaults(MecOutage.Entry, mec, episode, start).Any());
 
-    /// <summary>Returns true if a site is down once all faults have begun, and those that end have ended.</summary>
-    internal bool IsDownForGood(int mec) =>
-        plan.Faults.Where((fault, i) => fault.Kind == MecOutage.Entry && _victimFlags[i][mec])
-            .Any(fault => fault.IsPermanent)
+    /// <summary>Returns true if a voter is out once all faults have begun, and those that end have ended.</summary>
+    internal bool IsDownForGood(int mec, int seat) =>
+        ListSilencing(mec, seat).Any(fault => fault.IsPermanent && !fault.PartitionsSites)
         || Cuts?.IsCutOffForGood(mec) == true;
+
+    /// <summary>Lists the faults that take down, crash or cut off a site with a seat in a global chain.</summary>
+    internal IEnumerable<FaultSpec> ListSilencing(int mec, int seat) => plan.Faults.Where((fault, i) =>
+        (fault.Kind == MecOutage.Entry || fault.Kind == CrashedReplica.Entry || fault.PartitionsSites)
+        && fault.HitsSites(mecNodes)
+        && (fault.On == FaultTarget.MecNodes
+            ? _victimFlags[i][mec]
+            : fault.On == FaultTarget.Validators && fault.Select.Nodes.Contains(seat)));
 
     /// <summary>Returns true if nothing but a one-way partition keeps a site out, so that it misses no block.</summary>
     internal bool OnlyReceives(int mec, int episode, SimTime time) =>

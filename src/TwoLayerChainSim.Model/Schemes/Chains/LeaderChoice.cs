@@ -17,7 +17,9 @@ internal static class LeaderChoice
         }
 
         return Enumerable.Range(first, sites.Length).Select(turn => turn % sites.Length)
-            .FirstOrDefault(seat => !world.Faults.IsDownForGood(sites[seat]), defaultValue: first);
+            .Where(seat => !world.Faults.IsDownForGood(sites[seat], seat))
+            .OrderBy(seat => world.Options.AvoidsEveryElection && world.Faults.ListSilencing(sites[seat], seat).Any())
+            .FirstOrDefault(defaultValue: first);
     }
 
     /// <summary>Returns a first turn that follows the block of a running member, as all later turns do.</summary>

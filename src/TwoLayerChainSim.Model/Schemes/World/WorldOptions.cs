@@ -373,6 +373,9 @@ public sealed record WorldOptions
     /// <summary>True if a chain has already replaced a lasting leader that goes down for good.</summary>
     internal bool StartsAfterElection { get; init; }
 
+    /// <summary>True if it has also replaced one that is down only for a while, if any member is never down.</summary>
+    internal bool AvoidsEveryElection { get; init; }
+
     /// <summary>Returns the rule that a chain of sites follows with a protocol: turns, first or elected.</summary>
     internal LeaderOrder GetLeaderOrder(string protocol)
     {

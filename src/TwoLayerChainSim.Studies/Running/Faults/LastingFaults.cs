@@ -31,24 +31,21 @@ internal static class LastingFaults
     /// <summary>Returns whether faulty sites lead in turn.</summary>
     public static bool Recur(ResolvedScenario scenario) => scenario.RotatesLeaders && ListOfSites(scenario).Any();
 
-    /// <summary>Lists the faults of sites that end. Their cost comes once, and so is measured apart.</summary>
-    public static IEnumerable<FaultSpec> ListPassing(ResolvedScenario scenario) =>
+    /// <summary>Lists the faults of sites that end.</summary>
+    public static IEnumerable<FaultSpec> ListEndingOfSites(ResolvedScenario scenario) =>
         scenario.Settings.World.Faults.Faults
             .Where(fault => fault.Ends && fault.HitsSites(scenario.Settings.World.MecNodes));
 
-    /// <summary>Lists the faults that are neither lasting nor passing, such as a period of slow devices.</summary>
-    public static IEnumerable<FaultSpec> ListOthers(ResolvedScenario scenario) =>
-        scenario.Settings.World.Faults.Faults.Except(List(scenario)).Except(ListPassing(scenario));
+    /// <summary>Returns the faults of a long operation, in which the lasting ones begin with an episode.</summary>
+    /// <param name="keep">Returns any other fault as that operation has it.</param>
+    public static FaultPlan Settle(ResolvedScenario scenario, Func<FaultSpec, FaultSpec> keep) =>
+        Change(scenario, fault => MakeLasting(fault, beginsAtOnce: !fault.BeginsLater), keep);
 
-    /// <summary>Returns the lasting faults alone, which all begin with an episode.</summary>
-    public static FaultPlan Settle(ResolvedScenario scenario) => Change(
-        scenario, fault => MakeLasting(fault, beginsAtOnce: !fault.BeginsLater), changeOther: fault => fault.TurnOff());
-
-    /// <summary>Returns all but the passing faults, of which the lasting ones spare the votes of sites.</summary>
+    /// <summary>Returns the faults of a long operation, of which the lasting ones spare the votes of sites.</summary>
     /// <remarks>An outage stays whole, because a site that is down also leaves its devices to others.</remarks>
-    public static FaultPlan SpareVotes(ResolvedScenario scenario, bool beginAtOnce)
+    public static FaultPlan SpareVotes(ResolvedScenario scenario, bool beginAtOnce, Func<FaultSpec, FaultSpec> keep)
     {
-        return Change(scenario, fault => Spare(beginAtOnce ? MakeLasting(fault, beginAtOnce) : fault), fault => fault);
+        return Change(scenario, fault => Spare(beginAtOnce ? MakeLasting(fault, beginAtOnce) : fault), keep);
 
         FaultSpec Spare(FaultSpec fault) => fault.IsOutage || !fault.HitsSites(scenario.Settings.World.MecNodes)
             ? fault
@@ -114,10 +111,8 @@ internal static class LastingFaults
     private static FaultPlan Change(
         ResolvedScenario scenario, Func<FaultSpec, FaultSpec> changeLasting, Func<FaultSpec, FaultSpec> changeOther)
     {
-        var (lasting, passing) = (List(scenario).ToHashSet(), ListPassing(scenario).ToHashSet());
-        return scenario.Settings.World.Faults.Change(fault =>
-            lasting.Contains(fault) ? changeLasting(fault)
-            : passing.Contains(fault) ? fault.TurnOff()
-            : changeOther(fault));
+        var lasting = List(scenario).ToHashSet();
+        return scenario.Settings.World.Faults.Change(
+            fault => lasting.Contains(fault) ? changeLasting(fault) : changeOther(fault));
     }
 }

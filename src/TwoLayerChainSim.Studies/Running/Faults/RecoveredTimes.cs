@@ -16,11 +16,16 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
 
     private static readonly Metric GlobalChain = MetricCatalog.Find("delay_gmuc");
 
-    /// <summary>The means of each phase of the window; null before they are measured.</summary>
-    private (RecoveryWindow.Episodes Asked, Measurement[] Means)[]? _phases;
+    private readonly PassingFaults _passing = new(planned.Scenario, asked);
 
+    /// <summary>The means of the long operation's episodes.</summary>
     private Measurement[] _means = [];
+
+    private Measurement[] _latencies = [];
+
+    /// <summary>Null before the means are measured.</summary>
     private Recovery? _recovery;
+
     private int _rotation;
 
     private ResolvedScenario Scenario => planned.Scenario;
@@ -63,7 +68,7 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
     public ReplicationResult Apply(
         ReplicationResult result, RunFactory factory, Action<double> addProgress, CancellationToken cancellation)
     {
-        if (_phases is null && MeasureLongerRun(ChooseFactory(factory), addProgress, cancellation)
+        if (_recovery is null && MeasureLongerRun(ChooseFactory(factory), addProgress, cancellation)
             is { HasStopped: true } longer)
         {
             return result with { Activity = AddStop(result.Activity!, longer.Run, longer.Reports) };
@@ -71,16 +76,24 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
 
         EndedRun Execute(RunChange change) =>
             EndedRun.Execute(ChooseFactory(factory).Create(planned.Key.Replication, change: change), cancellation);
-        EndedRun ExecuteAsked(RecoveryWindow window) => Execute(new(window.LastEpisode, window.Apply));
-        if (hasTraces)
+        EndedRun AvoidTimeouts(bool keepsOnsets)
         {
-            FollowTraces(ExecuteAsked(RecoveryWindow.AvoidTimeouts(Scenario)));
+            var window = RecoveryWindow.AvoidTimeouts(Scenario, _passing, keepsOnsets);
+            return Execute(new(window.LastEpisode, window.Apply));
         }
 
-        var seconds = Select(_means, Metrics.Delay).Max(mean => mean.Value) ?? 0;
-        _means = PassingCost.Add(_means, Scenario, asked, _rotation, Execute, MeasureUpTo);
-        var withoutTimeouts = RecoveryWindow.AvoidTimeouts(Scenario, keepsOnsets: true);
-        var means = _means.Concat(MeasureTimesToTargets(() => ExecuteAsked(withoutTimeouts)))
+        var (lasting, latencies) = (hasTraces ? FollowTraces(AvoidTimeouts(keepsOnsets: false)) : _means, _latencies);
+        var seconds = Select(lasting, Metrics.Delay).Max(mean => mean.Value) ?? 0;
+        var cost = _passing.AreMet ? PassingCost.Simulate(Scenario, asked, _rotation, Execute) : null;
+        if (cost is not null && hasTransactions)
+        {
+            // A latency is one mean over a whole run, so a longer run would dilute the cost.
+            var ofAsked = _rotation == 1 ? cost : PassingCost.Simulate(Scenario, asked, rotation: 1, Execute);
+            latencies = ofAsked.AddTo(latencies, (ended, _) => MeasureLatencies(ended.Run));
+        }
+
+        var means = (cost?.AddTo(lasting, MeasureUpTo) ?? lasting).Concat(latencies)
+            .Concat(MeasureTimesToTargets(cost, () => AvoidTimeouts(keepsOnsets: true)))
             .ToDictionary(mean => (mean.Metric.Name, mean.Task));
         Measurement Replace(Measurement one) =>
             one.Episode is null ? means.GetValueOrDefault((one.Metric.Name, one.Task), one) : one;
@@ -129,7 +142,7 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
     {
         SchemeRun Create(RunChange change) => factory.Create(planned.Key.Replication, change: change);
         EndedRun Execute(RunChange change) => EndedRun.Execute(Create(change), cancellation);
-        var window = RecoveryWindow.Simulate(Scenario, asked, Execute, Schedule, planned.WarmUpEpisodes);
+        var window = Schedule(RecoveryWindow.Simulate(Scenario, _passing, Execute));
         var run = Create(new(window.LastEpisode, window.Apply));
         var workPerEpisode = EstimateWork(planned) / (run.Episodes * run.Tasks.Count);
         run.EpisodeCompleted += _ => addProgress(workPerEpisode);
@@ -138,54 +151,61 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
         return longer;
     }
 
-    private (int WarmUp, int[] Timed) Schedule(RecoveryWindow window, int[] phases)
+    private RecoveryWindow Schedule(RecoveryWindow window)
     {
+        // With fewer episodes than the user's, the mean would be less precise than asked.
         var warmUp = Math.Max(window.Onset, planned.WarmUpEpisodes);
-        if (!hasTransactions)
+        var timed = window.RoundUp(Scenario.Settings.Episodes - planned.WarmUpEpisodes);
+        if (hasTransactions)
         {
-            // With fewer episodes than the user's, the mean would be less precise than asked.
-            return (warmUp, [.. phases.Select(window.RoundUp)]);
+            // The latency is one mean over the time after the warm-up of the sites, which must cover the onset.
+            timed = Math.Max(timed, window.RoundUp(LastingFaults.TimedPerWarmUp * (warmUp + BacklogEpisodes)));
+            warmUp = timed / LastingFaults.TimedPerWarmUp;
         }
 
-        // The latency is one mean over the time after the warm-up of the sites, which must cover the onset.
-        var least = LastingFaults.TimedPerWarmUp * (warmUp + BacklogEpisodes);
-        var timed = window.Scale(phases, Math.Max(least, phases.Sum()));
-        return (timed.Sum() / LastingFaults.TimedPerWarmUp, timed);
+        return window with { WarmUp = warmUp, LastEpisode = warmUp + timed };
     }
 
     /// <summary>Counts each episode in which all faulty sites have failed with its time after the recovery.</summary>
+    /// <param name="cost">Null if the user's episodes meet no passing fault.</param>
     /// <param name="avoidTimeouts">Runs the user's episodes without timeouts, if no mean stands for them.</param>
-    private IEnumerable<Measurement> MeasureTimesToTargets(Func<EndedRun> avoidTimeouts)
+    private IEnumerable<Measurement> MeasureTimesToTargets(PassingCost? cost, Func<EndedRun> avoidTimeouts)
     {
         FaultSpec[] ofSites = [.. LastingFaults.ListOfSites(Scenario)];
         var hasMeans = !hasTraces && ofSites.Length == LastingFaults.List(Scenario).Count();
-        var dated = new Lazy<ILookup<(int, int), EpisodeReport>>(
-            () => avoidTimeouts().Reports.ToLookup(report => (report.Task, report.Episode), ReplaceVote));
-        return AccuracyTarget.Measure(asked, Scenario, GetSeconds);
+        var dated = Index(() => cost?.Hit ?? avoidTimeouts());
+        var spared = Index(() => cost!.Spared);
+        return AccuracyTarget.Measure(asked, Scenario, report => cost is null ? Time(report) : TimeWithCost(report));
 
-        double GetSeconds(EpisodeReport report) =>
-            (IsRecovered(report) ? FindRecovered(report) : null) ?? report.Delay.Total.TotalSeconds;
+        bool IsRecovered(EpisodeReport report) =>
+            ofSites.Length > 0 && ofSites.All(fault => PassingFaults.Touches(fault, report));
 
-        bool IsRecovered(EpisodeReport report) => ofSites.Length > 0 && !HasOneOffFault(report)
-            && ofSites.All(fault => RecoveryWindow.Touches(fault, report));
+        double Time(EpisodeReport report) => !IsRecovered(report) ? report.Delay.Total.TotalSeconds
+            : (hasMeans ? FindMean(Metrics.Delay, report) : null)
+                ?? ReplaceVote(dated(report)).Delay.Total.TotalSeconds;
 
-        double? FindRecovered(EpisodeReport report) => hasMeans
-            ? FindMean(Metrics.Delay, report)
-            : dated.Value[(report.Task, report.Episode)].FirstOrDefault()?.Delay.Total.TotalSeconds;
+        double TimeWithCost(EpisodeReport report)
+        {
+            var hit = dated(report);
+            var added = _passing.Hit(hit)
+                ? hit.Delay.GlobalChain.TotalSeconds - spared(report).Delay.GlobalChain.TotalSeconds
+                : 0;
+            return IsRecovered(hit) ? ReplaceVote(hit).Delay.Total.TotalSeconds + added : hit.Delay.Total.TotalSeconds;
+        }
+
+        static Func<EpisodeReport, EpisodeReport> Index(Func<EndedRun> execute)
+        {
+            var reports = new Lazy<ILookup<(int, int), EpisodeReport>>(
+                () => execute().Reports.ToLookup(report => (report.Task, report.Episode)));
+            return report => reports.Value[(report.Task, report.Episode)].FirstOrDefault(report);
+        }
     }
 
-    /// <summary>Returns whether an episode has a fault that the long operation leaves out.</summary>
-    private bool HasOneOffFault(EpisodeReport report) =>
-        PassingCost.Hits(Scenario, report)
-        || LastingFaults.ListOthers(Scenario).Any(fault => !fault.Kind.LastsEpisodes
-            && RecoveryWindow.Touches(fault, report) != RecoveryWindow.Covers(fault, report));
+    /// <summary>Returns a metric's mean in the task of one of the user's episodes.</summary>
+    private double? FindMean(Metric metric, EpisodeReport report) =>
+        _means.FirstOrDefault(mean => mean.Metric == metric && mean.Task == $"{report.Task}").Value;
 
-    /// <summary>Returns a metric's mean in the task and the phase of one of the user's episodes.</summary>
-    private double? FindMean(Metric metric, EpisodeReport report) => _phases!
-        .FirstOrDefault(phase => report.Episode <= phase.Asked.Last, _phases![^1]).Means
-        .FirstOrDefault(mean => mean.Metric == metric && mean.Task == $"{report.Task}").Value;
-
-    /// <summary>Gives one of the user's episodes the mean time that the global chain takes in its phase.</summary>
+    /// <summary>Gives one of the user's episodes the mean time that the global chain takes.</summary>
     private EpisodeReport ReplaceVote(EpisodeReport report)
     {
         var (delay, effort) = (report.Delay, report.Effort);
@@ -198,11 +218,11 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
         };
     }
 
-    /// <summary>Replaces the means by those of episodes that meet the same traces with every protocol.</summary>
-    private void FollowTraces(EndedRun undisturbed)
+    /// <summary>Returns the means of episodes that meet the same traces with every protocol.</summary>
+    private Measurement[] FollowTraces(EndedRun undisturbed)
     {
         var means = TaskMetrics.Collect(undisturbed.Run, undisturbed.Reports, planned.WarmUpEpisodes, ReplaceVote);
-        _means = [.. means.Where(IsReplaced).UnionBy(_means, one => (one.Metric, one.Task))];
+        return [.. means.Where(IsReplaced).UnionBy(_means, one => (one.Metric, one.Task))];
     }
 
     /// <summary>Spreads the times and energies up to an episode over the user's episodes.</summary>
@@ -216,7 +236,7 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
         EpisodeReport? Choose(EpisodeReport report) =>
             report.Episode <= last || report.EndedAt - report.Delay.Total < end ? report : null;
         return TaskMetrics.Collect(ended.Run, ended.Reports, warmUp, Choose).Where(IsReplaced)
-            .Select(mean => mean with { Value = mean.Value * factor }).Concat(MeasureLatencies(ended.Run));
+            .Select(mean => mean with { Value = mean.Value * factor });
     }
 
     private IEnumerable<Measurement> MeasureLatencies(SchemeRun run) =>
@@ -235,37 +255,22 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
         _rotation = window.Rotation;
         var lastByTask = reports.Concat(run.Load?.TimedEpisodes ?? []).Concat(run.Load?.LaterEpisodes ?? [])
             .AggregateBy(report => report.Task, 0, (last, report) => Math.Max(last, report.Episode)).ToDictionary();
-        _phases = [.. window.Phases.Select(phase => (phase.Asked, MeasurePhase(phase.Timed)))];
-
-        // A phase weighs as much as in the user's run. A longer rotation would otherwise dilute its faults.
-        var weighted =
-            from phase in _phases
-            from mean in phase.Means
-            group (mean.Value, Weight: phase.Asked.Count) by (mean.Metric, mean.Task) into parts
-            let total = (double)parts.Sum(part => part.Value is null ? 0 : part.Weight)
-            let value = total == 0 ? null : parts.Sum(part => part.Value * (part.Weight / total))
-            select new Measurement(parts.Key.Metric, value, Task: parts.Key.Task);
-        _means = [.. weighted, .. MeasureLatencies(run)];
+        _means = [.. TaskMetrics.Collect(run, reports, window.WarmUp, ChooseTimed).Where(IsReplaced)];
+        _latencies = [.. MeasureLatencies(run)];
 
         // In a rotation, the timeouts of the onset recur.
         var hasElection = !Scenario.RotatesLeaders && LastingFaults.ListOfSites(Scenario).Any();
-        var oneOff = !hasElection ? 0 : Select(_phases[0].Means, GlobalChain).Max(mean => reports
+        var oneOff = !hasElection ? 0 : Select(_means, GlobalChain).Max(mean => reports
             .Where(report => report.Episode <= window.Onset && $"{report.Task}" == mean.Task)
+            .Where(report => report.Counts.ViewChanges > 0)
             .Max(report => (double?)report.Delay.GlobalChain.TotalSeconds) - mean.Value);
         _recovery = new(window.LastEpisode - window.WarmUp, isOwn, Seconds: 0, Math.Max(0, oneOff ?? 0));
 
-        bool IsIn(RecoveryWindow.Episodes timed, EpisodeReport report)
+        EpisodeReport? ChooseTimed(EpisodeReport report)
         {
-            // The last phase includes the further rotations of a fast task.
-            var further = timed.Last == window.LastEpisode ? Math.Max(0, lastByTask[report.Task] - timed.Last) : 0;
-            return (report.Episode > timed.After || timed.After == window.WarmUp)
-                && report.Episode <= timed.Last + further - (further % window.Rotation);
+            // The further rotations of a fast task count too.
+            var further = Math.Max(0, lastByTask[report.Task] - window.LastEpisode);
+            return report.Episode <= window.LastEpisode + further - (further % window.Rotation) ? report : null;
         }
-
-        Measurement[] MeasurePhase(RecoveryWindow.Episodes timed) =>
-        [
-            .. TaskMetrics.Collect(run, reports, window.WarmUp, report => IsIn(timed, report) ? report : null)
-                .Where(IsReplaced),
-        ];
     }
 }

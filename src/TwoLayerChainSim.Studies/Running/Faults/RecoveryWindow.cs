@@ -1,4 +1,3 @@
-using MathNet.Numerics;
 using TwoLayerChainSim.Engine.Numerics;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 
@@ -10,13 +9,10 @@ namespace TwoLayerChainSim.Studies.Running.Faults;
 /// <param name="Rotation">The number of episodes after which the delays recur.</param>
 internal sealed record RecoveryWindow(FaultPlan Faults, int Onset, int Rotation)
 {
-    /// <summary>The parts of the window, in order. A new one begins when another fault comes or goes.</summary>
-    public ImmutableArray<Phase> Phases { get; private init; } = [];
-
     /// <summary>The episodes before the first timed one.</summary>
-    public int WarmUp => Phases[0].Timed.After;
+    public int WarmUp { get; init; }
 
-    public int LastEpisode => Phases[^1].Timed.Last;
+    public int LastEpisode { get; init; }
 
     /// <summary>The rule of leaders in a run that starts after their election; null for the scenario's run.</summary>
     private LeaderOrder? SettledLeaders { get; init; }
@@ -31,19 +27,15 @@ internal sealed record RecoveryWindow(FaultPlan Faults, int Onset, int Rotation)
     public static RecoveryWindow? FindOwn(ResolvedScenario scenario, EndedRun own, int warmUpEpisodes = 0)
     {
         var (reports, episodes) = (own.Reports, scenario.Settings.Episodes);
-        var isSettled = LastingFaults.List(scenario).All(fault => FindOnset(fault, reports) is not null)
-            && LastingFaults.ListPassing(scenario).All(fault => FindOnset(fault, reports) is null)
-            && LastingFaults.ListOthers(scenario).All(
-                fault => reports.All(one => Covers(fault, one)) || !reports.Any(one => Touches(fault, one)));
-        if (!isSettled)
+        if (LastingFaults.List(scenario).Any(fault => FindOnset(fault, reports) is null)
+            || new PassingFaults(scenario, reports).AreMet)
         {
             return null;
         }
 
         var window = Examine(scenario, own);
         var timed = (episodes - Math.Max(window.Onset, warmUpEpisodes)) / window.Rotation * window.Rotation;
-        var phase = new Phase(Asked: new(warmUpEpisodes, episodes), Timed: new(episodes - timed, episodes));
-        return timed > 0 ? window with { Phases = [phase] } : null;
+        return timed > 0 ? window with { WarmUp = episodes - timed, LastEpisode = episodes } : null;
     }
 
     /// <summary>Returns whether the devices have traces, so that an episode's time depends on its date.</summary>
@@ -53,12 +45,13 @@ internal sealed record RecoveryWindow(FaultPlan Faults, int Onset, int Rotation)
     /// <summary>Lays out the user's episodes under the lasting faults, with a working site as the leader.</summary>
     /// <remarks>Timeouts would move the clock of each protocol to other traces and other timed faults.</remarks>
     /// <param name="keepsOnsets">False to give every episode all lasting faults.</param>
-    public static RecoveryWindow AvoidTimeouts(ResolvedScenario scenario, bool keepsOnsets = false)
+    public static RecoveryWindow AvoidTimeouts(
+        ResolvedScenario scenario, PassingFaults passing, bool keepsOnsets = false)
     {
-        var (all, leaders) = (new Episodes(0, scenario.Settings.Episodes), scenario.Settings.World.Chain.Leader);
-        return new(LastingFaults.SpareVotes(scenario, beginAtOnce: !keepsOnsets), Onset: 0, Rotation: all.Count)
+        var (episodes, leaders) = (scenario.Settings.Episodes, scenario.Settings.World.Chain.Leader);
+        return new(LastingFaults.SpareVotes(scenario, beginAtOnce: !keepsOnsets, passing.Remove), Onset: 0, episodes)
         {
-            Phases = [new(Asked: all, Timed: all)],
+            LastEpisode = episodes,
             SettledLeaders = HasRecurringTimeouts(scenario) ? LeaderOrder.Elected : leaders,
         };
     }
@@ -67,85 +60,22 @@ internal sealed record RecoveryWindow(FaultPlan Faults, int Onset, int Rotation)
     public static bool HasRecurringTimeouts(ResolvedScenario scenario) => LastingFaults.ListOfSites(scenario).Any()
         && (scenario.RotatesLeaders || scenario.Settings.World.Chain.Leader == LeaderOrder.First);
 
-    /// <summary>Lays out a further run, after a short one that shows the onset and the rotation.</summary>
-    /// <param name="asked">The episodes of the user's run.</param>
-    /// <param name="schedule">Returns the warm-up, and the timed episodes for phases of the given lengths.</param>
+    /// <summary>Finds the onset and the rotation of a further run by a short one.</summary>
     public static RecoveryWindow Simulate(
-        ResolvedScenario scenario, IReadOnlyList<EpisodeReport> asked, Func<RunChange, EndedRun> execute,
-        Func<RecoveryWindow, int[], (int WarmUp, int[] Timed)> schedule, int warmUpEpisodes = 0)
+        ResolvedScenario scenario, PassingFaults passing, Func<RunChange, EndedRun> execute)
     {
-        var faults = LastingFaults.Settle(scenario);
-        var lastOnset = faults.ListLasting(scenario.Settings.World.MecNodes).Max(fault => fault.FirstEpisode);
-        var window = Examine(scenario, execute(new(lastOnset, world => world with { Faults = faults })));
-        var counted = DateEpisodes(scenario, asked, execute)
-            .Where(report => report.Episode > warmUpEpisodes && report.Episode <= scenario.Settings.Episodes);
-        return window.AddOtherFaults(scenario, [.. counted], schedule);
+        var alone = LastingFaults.Settle(scenario, keep: fault => fault.TurnOff());
+        var lastOnset = alone.ListLasting(scenario.Settings.World.MecNodes).Max(fault => fault.FirstEpisode);
+        var window = Examine(scenario, execute(new(lastOnset, world => world with { Faults = alone })));
+        return window with { Faults = LastingFaults.Settle(scenario, passing.Remove) };
     }
-
-    /// <summary>Returns whether a fault acts on a whole episode.</summary>
-    public static bool Covers(FaultSpec fault, EpisodeReport report)
-    {
-        var start = report.EndedAt - report.Delay.Total;
-        return fault.MayBeOn(report.Episode, start, start)
-            && (fault.Kind.LastsEpisodes || fault.Window.End >= report.EndedAt);
-    }
-
-    /// <summary>Returns whether a fault may act on any part of an episode.</summary>
-    public static bool Touches(FaultSpec fault, EpisodeReport report) =>
-        fault.MayBeOn(report.Episode, report.EndedAt - report.Delay.Total, report.EndedAt);
 
     /// <summary>Rounds a number of episodes up to whole rotations.</summary>
     public int RoundUp(int episodes) => Rotation * Rounding.Up((double)episodes / Rotation);
 
-    /// <summary>Returns whole rotations in proportion to some lengths, with at least a number of episodes.</summary>
-    public int[] Scale(int[] lengths, int least)
-    {
-        var unit = (int)Euclid.GreatestCommonDivisor([.. lengths.Select(length => (long)length)]);
-        var perUnit = RoundUp(Rounding.Up((double)least * unit / lengths.Sum()));
-        return [.. lengths.Select(length => length / unit * perUnit)];
-    }
-
     public WorldOptions Apply(WorldOptions world) => SettledLeaders is { } leaders
         ? world with { Faults = Faults, StartsAfterElection = true, Chain = world.Chain with { Leader = leaders } }
         : world with { Faults = Faults };
-
-    /// <summary>Adds the other faults. Each phase of the user's run gets whole rotations.</summary>
-    private RecoveryWindow AddOtherFaults(
-        ResolvedScenario scenario, EpisodeReport[] counted,
-        Func<RecoveryWindow, int[], (int WarmUp, int[] Timed)> schedule)
-    {
-        var (world, others) = (scenario.Settings.World, LastingFaults.ListOthers(scenario).ToHashSet());
-        var spans = world.Faults.Faults
-            .Select(fault => FindSpan(others.Contains(fault) ? counted.Where(one => Covers(fault, one)) : []))
-            .ToArray();
-        int[] bounds =
-        [
-            .. spans.Append(FindSpan(counted)).OfType<Episodes>()
-                .SelectMany(span => new[] { span.After, span.Last }).Distinct().Order(),
-        ];
-        Episodes[] parts = [.. bounds.Zip(bounds.Skip(1), (after, last) => new Episodes(after, last))];
-        var (end, timed) = schedule(this, [.. parts.Select(part => part.Count)]);
-        ImmutableArray<Phase> phases =
-            [.. parts.Zip(timed, (part, count) => new Phase(part, Timed: new(end, end += count)))];
-        return this with { Faults = new([.. Faults.Faults.Select(Stretch)]), Phases = phases };
-
-        FaultSpec Stretch(FaultSpec settled, int index) => spans[index] is not { } span ? settled
-            : world.Faults.Faults[index] with
-            {
-                Window = FaultWindow.Always,
-                FirstEpisode = span.After == bounds[0] ? 1 : phases[bounds.IndexOf(span.After)].Timed.After + 1,
-                LastEpisode = span.Last == bounds[^1]
-                    ? FaultSpec.MaxEpisode
-                    : phases[bounds.IndexOf(span.Last)].Timed.After,
-            };
-    }
-
-    /// <summary>Returns the episodes whose times decide what the other faults hit.</summary>
-    private static IReadOnlyList<EpisodeReport> DateEpisodes(
-        ResolvedScenario scenario, IReadOnlyList<EpisodeReport> asked, Func<RunChange, EndedRun> execute) =>
-        LastingFaults.ListOthers(scenario).All(fault => fault.Window == FaultWindow.Always)
-            ? asked
-            : execute(new(scenario.Settings.Episodes, AvoidTimeouts(scenario, keepsOnsets: true).Apply)).Reports;
 
     private static RecoveryWindow Examine(ResolvedScenario scenario, EndedRun ended)
     {
@@ -169,18 +99,4 @@ internal sealed record RecoveryWindow(FaultPlan Faults, int Onset, int Rotation)
     private static int? FindOnset(FaultSpec fault, List<EpisodeReport> reports) => reports
         .Find(report => report.Episode >= fault.FirstEpisode && report.EndedAt > fault.Window.Start)
         ?.Episode + (fault.Window.Start > SimTime.Zero ? 1 : 0);
-
-    private static Episodes? FindSpan(IEnumerable<EpisodeReport> reports) =>
-        reports.Select(report => report.Episode).Order().ToArray() is [var first, ..] all
-            ? new(first - 1, all[^1])
-            : null;
-
-    /// <summary>The episodes after one, and up to another.</summary>
-    internal sealed record Episodes(int After, int Last)
-    {
-        public int Count => Last - After;
-    }
-
-    /// <summary>Episodes of the user's run that have the same faults, and the timed ones that stand for them.</summary>
-    internal sealed record Phase(Episodes Asked, Episodes Timed);
 }

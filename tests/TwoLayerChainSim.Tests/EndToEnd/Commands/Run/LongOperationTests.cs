@@ -249,7 +249,7 @@ public class LongOperationTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             + "--set faults=[{kind:~mec-down,nodes:~[1,2],stop:~10~min},{kind:~mec-down,nodes:~[3],start:~1~h}]");
 
         Assert.DoesNotContain("stopped", run.Text);
-        Assert.Contains("What the faults of sites that end cost your episodes is added.", run.Text);
+        Assert.Contains("What the faults that end cost your episodes is added.", run.Text);
     }
 
     [Fact]
