@@ -140,8 +140,7 @@ internal static class FaultTimeline
             && LastingFaults.List(point.Run.Scenario).Any(faults.Contains);
         var mean = means.Episodes.Max(entry => means.GetMean(entry.Task, episode: null, Metrics.Delay));
         var lasting = isSteady ? mean : point.Counts.Average(run => run.Recovery?.Seconds);
-        var longRun = lasting is null ? "" : $" In the long run, one takes {EstimateText.Seconds(lasting.Value)}.";
-        var remark = longRun + DescribeLongest(phases);
+        var remark = DescribeLongRun(lasting, mean) + DescribeLongest(phases);
         return (table, stalled.Length == 0
             ? $"No episode stalls under {acting}{DescribeSlowdown(phases, lasting is null ? null : mean)}.{remark}"
             : $"{subject} stalls in {episodes} {Phrases.JoinFirst(stalled.Select(FormatNumbers))}{runs}{recovery}.");
@@ -173,6 +172,20 @@ internal static class FaultTimeline
         var seconds = phases.SelectMany(phase => phase).ToLookup(one => one.Faults.Length > 0, one => one.Seconds);
         var ratio = seconds.Count == 2 ? (lasting ?? seconds[true].Average()) / seconds[false].Average() : 1;
         return ratio >= RatioText.MinFactor ? $", but episodes take {RatioText.FormatFactor(ratio)} as long" : "";
+    }
+
+    /// <param name="mean">The seconds of an episode with the cost of the faults that end.</param>
+    private static string DescribeLongRun(double? lasting, double? mean)
+    {
+        if (lasting is null)
+        {
+            return string.Empty;
+        }
+
+        var (longRun, average) = (EstimateText.Seconds(lasting.Value), EstimateText.Seconds(mean ?? lasting.Value));
+        return longRun == average
+            ? $" In the long run, one takes {longRun}."
+            : $" One takes {average} on average, and {longRun} in the long run.";
     }
 
     /// <summary>Returns a further sentence if the mean of a phase hides a much longer episode.</summary>

@@ -40,7 +40,10 @@ internal static class RecoveryText
         }
 
         var range = string.Join(" to ", new[] { costs.Min(), costs.Max() }.Select(EstimateText.Seconds).Distinct());
-        return $"{text} Replacing the leader took {range} more, once.";
+        var hasTimedSlowdown = timed.SelectMany(point => point.Faults)
+            .Any(fault => fault.Window.End < FaultWindow.Never && PassingFaults.IsSlowdown(fault));
+        return $"{text} Replacing the leader took {range} more, once."
+            + (hasTimedSlowdown ? " A slowdown counts in the episodes that it would hit without that delay." : "");
     }
 
     /// <summary>Says that a compromised site starts as the lasting leader; empty if none does.</summary>

@@ -32,27 +32,29 @@ internal sealed class EndingFaults(
         var faults = scenario.Settings.World.Faults.Faults.RemoveAll(fault => fault.IsNothing);
         var worst = longRun;
         var first = Test(fault => fault);
-        var hits = first.Activity?.Faults ?? [];
+        var hits = ListHits(first) ?? [];
         foreach (var (skipped, start) in faults.Select(fault => FindLateOnset(fault, first)).OfType<Onset>().Distinct())
         {
             FaultSpec Skip(FaultSpec fault) => Advance(fault, skipped, start);
             if (faults.Select(Skip).Any(fault => fault is { Ends: true, IsNothing: false, BeginsLater: false }))
             {
-                hits = AddHits(hits, Test(Skip), skipped);
+                hits = AddHits(hits, ListHits(Test(Skip)), skipped);
             }
         }
 
         return worst.Activity is { } own
-            ? worst with { Activity = own with { Faults = AddHits(hits, longRun) } }
+            ? worst with { Activity = own with { Faults = AddHits(hits, longRun.Activity?.Faults) } }
             : worst;
 
-        ReplicationResult Test(Func<FaultSpec, FaultSpec> change)
+        IReadOnlyList<FaultHits>? ListHits(EndedRun ended) => measure(ended, null).Activity?.Faults;
+
+        EndedRun Test(Func<FaultSpec, FaultSpec> change)
         {
             var hit = execute(change);
             var spared = new Lazy<EndedRun>(() => execute(fault => fault.Ends ? fault.TurnOff() : change(fault)));
             worst = ListPeriods(hit).Aggregate(
                 worst, (sofar, period) => ChooseWorse(sofar, hit, period, spared, longRun.Delays.Length));
-            return measure(hit, null);
+            return hit;
         }
     }
 
@@ -70,17 +72,18 @@ internal sealed class EndingFaults(
             : ended.Reports;
 
     /// <summary>Returns null if a run has the whole fault, or has it in nearly all episodes.</summary>
-    private Onset? FindLateOnset(FaultSpec fault, ReplicationResult run)
+    private Onset? FindLateOnset(FaultSpec fault, EndedRun run)
     {
-        var hit = run.Activity?.Faults?.FirstOrDefault(one => one.Name == fault.Name && one.FirstEpisode > 0);
-        if (!fault.BeginsLater || hit?.FirstEpisode <= 2 || hit?.LastEpisode < episodes)
+        int?[] hit = [.. from report in run.Reports where PassingFaults.Touches(fault, report) select report.Episode];
+        if (!fault.BeginsLater || hit.Min() <= 2 || hit.Max() < episodes)
         {
             return null;
         }
 
         // Faults in episodes and faults in seconds meet as they would at the pace of a typical episode.
-        var pace = Math.Max(PlanSample.MinPaceSeconds, run.Delays.DefaultIfEmpty().Median());
-        var end = run.Activity?.EndSeconds ?? 0;
+        var pace = Math.Max(
+            PlanSample.MinPaceSeconds, ListEpisodes(run).Select(report => report.Delay.Total.TotalSeconds).Median());
+        var end = run.Reports[^1].EndedAt.TotalSeconds;
         if (fault.Window.Start == SimTime.Zero)
         {
             var seconds = end + ((fault.FirstEpisode - 1 - episodes) * pace);
@@ -88,7 +91,7 @@ internal sealed class EndingFaults(
             return new(fault.FirstEpisode - 1, SimTime.Zero + start);
         }
 
-        var skipped = hit?.FirstEpisode - 1 ?? episodes + ((fault.Window.Start.TotalSeconds - end) / pace);
+        var skipped = hit.Min() - 1 ?? episodes + ((fault.Window.Start.TotalSeconds - end) / pace);
         return new((int)Math.Clamp(skipped, 0, FaultSpec.MaxEpisode), fault.Window.Start);
     }
 
@@ -107,9 +110,10 @@ internal sealed class EndingFaults(
     }
 
     /// <summary>Adds the hits of the faults that only a further run has met.</summary>
-    private static FaultHits[] AddHits(IReadOnlyList<FaultHits> hits, ReplicationResult run, int skipped = 0) =>
+    private static FaultHits[] AddHits(
+        IReadOnlyList<FaultHits> hits, IReadOnlyList<FaultHits>? further, int skipped = 0) =>
     [
-        .. hits.Zip(run.Activity?.Faults ?? hits, (known, added) => known.FirstEpisode > 0 || added.FirstEpisode == 0
+        .. hits.Zip(further ?? hits, (known, added) => known.FirstEpisode > 0 || added.FirstEpisode == 0
             ? known
             : added with { FirstEpisode = added.FirstEpisode + skipped, LastEpisode = added.LastEpisode + skipped }),
     ];

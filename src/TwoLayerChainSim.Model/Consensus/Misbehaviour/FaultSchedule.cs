@@ -143,7 +143,8 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
         : null;
 
     /// <summary>Returns true, and counts a hit, if a timed outage of a site overlaps a period of its work.</summary>
-    internal bool Interrupts(int mec, int episode, SimTime first, SimTime last)
+    /// <param name="episode">Null to count no hit.</param>
+    internal bool Interrupts(int mec, int? episode, SimTime first, SimTime last)
     {
         if (!HasTimedOutages)
         {
@@ -153,7 +154,11 @@ public sealed class FaultSchedule(FaultPlan plan, int mecNodes, IReadOnlyList<lo
         var isInterrupted = false;
         foreach (var (_, counter) in ListTimedOutages(mec, first, last))
         {
-            counter?.AddHit(episode);
+            if (episode is { } number)
+            {
+                counter?.AddHit(number);
+            }
+
             isInterrupted = true;
         }
 

@@ -27,6 +27,9 @@ public sealed class EpisodeClock(Simulator simulator)
     /// <summary>The time at which the last update left an uplink; null if no updates are copied to voters.</summary>
     private SimTime? _uplinksEnd;
 
+    /// <summary>True once the episode is over. Some of its transfers may still be waiting.</summary>
+    internal bool HasEnded { get; set; }
+
     /// <summary>Null unless an episode under a load is being explained.</summary>
     internal StageCauses? Causes { get; init; }
 

@@ -50,8 +50,10 @@ internal static class EpisodeOutages
     }
 
     /// <summary>Returns whether an outage within the episode has hit a site since a given time.</summary>
+    /// <remarks>A transfer that was cut off outlives its episode, and a later outage does not hit that one.</remarks>
     public static bool WasInterrupted(this Episode episode, int site, SimTime since) =>
-        episode.World.Faults.Interrupts(site, episode.Number, since, episode.World.Simulator.Now)
+        episode.World.Faults.Interrupts(
+            site, episode.Clock.HasEnded ? null : episode.Number, since, episode.World.Simulator.Now)
         || IsDownByOtherTask(episode, site);
 
     /// <summary>Returns whether the server, store or miner at a site has run from a given time until now.</summary>

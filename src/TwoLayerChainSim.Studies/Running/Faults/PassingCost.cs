@@ -51,6 +51,23 @@ internal sealed record PassingCost(EndedRun Hit, EndedRun Spared, IEnumerable<in
         static (string Metric, string Task) Identify(Measurement one) => (one.Metric.Name, one.Task);
     }
 
+    /// <summary>Lists the episodes of <see cref="Hit"/>, each with its share of the global chain's cost.</summary>
+    /// <remarks>A lasting timeout may have moved into an episode, so its own difference is only a weight.</remarks>
+    public IEnumerable<(EpisodeReport Report, double OwnSeconds, double ShareSeconds)> ShareVotes(PassingFaults passing)
+    {
+        static double GetVote(EpisodeReport report) => report.Delay.GlobalChain.TotalSeconds;
+        var pairs = Hit.Reports.Join(
+            Spared.Reports, one => (one.Task, one.Episode), other => (other.Task, other.Episode),
+            (one, other) => (Report: one, Added: GetVote(one) - GetVote(other)))
+            .Select(pair => (pair.Report, pair.Added, Own: passing.Hit(pair.Report) ? Math.Max(0, pair.Added) : 0));
+        return
+            from task in pairs.GroupBy(pair => pair.Report.Task)
+            let cost = Ends.Average(last => task.Where(pair => pair.Report.Episode <= last).Sum(pair => pair.Added))
+            let total = task.Sum(pair => pair.Own)
+            from pair in task
+            select (pair.Report, pair.Own, total == 0 ? 0 : Math.Max(0, cost) * pair.Own / total);
+    }
+
     /// <summary>Ties a timed lasting fault to the episodes that it has hit, which end sooner without a stall.</summary>
     private static FaultSpec KeepEpisodes(FaultSpec fault, List<EpisodeReport> reports)
     {

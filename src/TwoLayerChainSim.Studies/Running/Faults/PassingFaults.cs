@@ -18,6 +18,9 @@ internal sealed class PassingFaults(ResolvedScenario scenario, IReadOnlyList<Epi
     /// <summary>True if any of them may have acted on the user's episodes.</summary>
     public bool AreMet => asked.Any(Hit);
 
+    /// <summary>Returns whether a fault applies only to the episodes that begin in its period.</summary>
+    public static bool IsSlowdown(FaultSpec fault) => fault.Kind.LastsEpisodes && !fault.IsOutage;
+
     /// <summary>Returns whether a fault acts on a whole episode.</summary>
     public static bool Covers(FaultSpec fault, EpisodeReport report)
     {
@@ -62,7 +65,4 @@ internal sealed class PassingFaults(ResolvedScenario scenario, IReadOnlyList<Epi
         var end = IsSlowdown(fault) ? last.EndedAt - last.Delay.Total.Scale(0.5) : last.EndedAt;
         return fault with { Window = fault.Window with { End = new[] { fault.Window.End, end }.Min() } };
     }
-
-    /// <remarks>A slowdown applies to the episodes that begin in its period.</remarks>
-    private static bool IsSlowdown(FaultSpec fault) => fault.Kind.LastsEpisodes && !fault.IsOutage;
 }

@@ -173,32 +173,26 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
     {
         FaultSpec[] ofSites = [.. LastingFaults.ListOfSites(Scenario)];
         var hasMeans = !hasTraces && ofSites.Length == LastingFaults.List(Scenario).Count();
-        var dated = Index(() => cost?.Hit ?? avoidTimeouts());
-        var spared = Index(() => cost!.Spared);
-        return AccuracyTarget.Measure(asked, Scenario, report => cost is null ? Time(report) : TimeWithCost(report));
+        var dated = new Lazy<ILookup<(int, int), EpisodeReport>>(() => avoidTimeouts().Reports.ToLookup(Identify));
+        var withCost = cost?.ShareVotes(_passing).ToDictionary(
+            one => Identify(one.Report),
+            one => one.ShareSeconds + (IsRecovered(one.Report)
+                ? GetSeconds(ReplaceVote(one.Report))
+                : GetSeconds(one.Report) - one.OwnSeconds));
+        return AccuracyTarget.Measure(asked, Scenario, withCost is null
+            ? Time
+            : report => withCost.GetValueOrDefault(Identify(report), GetSeconds(report)));
 
         bool IsRecovered(EpisodeReport report) =>
             ofSites.Length > 0 && ofSites.All(fault => PassingFaults.Touches(fault, report));
 
-        double Time(EpisodeReport report) => !IsRecovered(report) ? report.Delay.Total.TotalSeconds
+        double Time(EpisodeReport report) => !IsRecovered(report) ? GetSeconds(report)
             : (hasMeans ? FindMean(Metrics.Delay, report) : null)
-                ?? ReplaceVote(dated(report)).Delay.Total.TotalSeconds;
+                ?? GetSeconds(ReplaceVote(dated.Value[Identify(report)].FirstOrDefault(report)));
 
-        double TimeWithCost(EpisodeReport report)
-        {
-            var hit = dated(report);
-            var added = _passing.Hit(hit)
-                ? hit.Delay.GlobalChain.TotalSeconds - spared(report).Delay.GlobalChain.TotalSeconds
-                : 0;
-            return IsRecovered(hit) ? ReplaceVote(hit).Delay.Total.TotalSeconds + added : hit.Delay.Total.TotalSeconds;
-        }
+        static double GetSeconds(EpisodeReport report) => report.Delay.Total.TotalSeconds;
 
-        static Func<EpisodeReport, EpisodeReport> Index(Func<EndedRun> execute)
-        {
-            var reports = new Lazy<ILookup<(int, int), EpisodeReport>>(
-                () => execute().Reports.ToLookup(report => (report.Task, report.Episode)));
-            return report => reports.Value[(report.Task, report.Episode)].FirstOrDefault(report);
-        }
+        static (int, int) Identify(EpisodeReport report) => (report.Task, report.Episode);
     }
 
     /// <summary>Returns a metric's mean in the task of one of the user's episodes.</summary>

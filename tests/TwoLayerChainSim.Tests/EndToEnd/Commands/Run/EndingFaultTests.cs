@@ -8,6 +8,9 @@ public class EndingFaultTests(TinyStudy scratch) : IClassFixture<TinyStudy>
 {
     private const string Deployment = "--sites 8 --devices 32 --replications 1 --designs flchain";
     private const string Timed = $"{Deployment} --set learning.mode=timing-only";
+    private const string Unreached = "--target-accuracy 99% --set learning.model=softmax "
+        + "--set learning.samples-per-device=100 --set learning.test-samples=100";
+
     private const string Lasting = "{kind:~crash,on:~mec-nodes,nodes:~[5],from-episode:~2}";
     private const string Stall = "{kind:~mec-down,nodes:~[1,2,3],start:~2~s,stop:~42~s}";
     private const string Slow = "kind:~slow-device,fraction:~0.3,factor:~20";
@@ -29,12 +32,37 @@ public class EndingFaultTests(TinyStudy scratch) : IClassFixture<TinyStudy>
     [Fact]
     public void The_time_to_a_target_has_a_slowdown_that_follows_a_stall()
     {
-        double Measure(string lasting) => Ask($"run {Deployment} --episodes 12 --target-accuracy 99% "
-            + "--set learning.model=softmax --set learning.samples-per-device=100 --set learning.test-samples=100 "
+        double Measure(string lasting) => Ask($"run {Deployment} --episodes 12 {Unreached} "
             + $"--set faults=[{Stall.Replace(":~2~s", ":~0.5~s")},{{kind:~slow-device,fraction:~1,factor:~200,"
             + $"start:~42~s,stop:~1~h}}{lasting}]").Measure("time_to_accuracy");
 
         Assert.InRange(Measure($",{Lasting}") / Measure(""), 0.95, 1.05);
+    }
+
+    /// <summary>Site 3 fails just before the turn of the dead site 4, and so brings that timeout forward.</summary>
+    [Fact]
+    public void The_time_to_a_target_has_the_cost_that_is_in_the_mean()
+    {
+        CommandReply Run(string passing) => Ask(
+            $"run --sites 7 --devices 28 --consensus ibft --replications 1 --designs flchain {Unreached} "
+            + $"--set faults=[{{kind:~crash,on:~mec-nodes,nodes:~[4],from-episode:~2}}{passing}]");
+
+        var (hit, spared) = (Run(",{kind:~crash,on:~mec-nodes,nodes:~[3],from-episode:~3,to-episode:~3}"), Run(""));
+
+        double MeasureCost(string metric) => hit.Measure(metric) - spared.Measure(metric);
+        Assert.InRange(MeasureCost("time_to_accuracy") / (8 * MeasureCost("delay")), 0.97, 1.03);
+    }
+
+    [Theory]
+    [InlineData("collection.share=0.25")]
+    [InlineData("collection.deadline=0.2s")]
+    public void An_update_that_is_cut_off_meets_no_later_outage(string cutOff)
+    {
+        var question = $"--sites 4 --devices 16 --designs flchain --set learning.mode=timing-only --set {cutOff} "
+            + "--set faults=[{kind:~mec-down,nodes:~[1,2],start:~10~min,stop:~11~min}]";
+
+        Assert.Contains("never acted", Ask($"run {question} --replications 1").Text);
+        Assert.Contains("No change that was tried meets it", Ask($"plan {question} --deadline 3s --quick").Text);
     }
 
     [Fact]
