@@ -42,6 +42,7 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
     private readonly List<(int Rounds, int Episodes, Snapshot? Counters)> _starts = [(0, 0, null)];
     private readonly List<EpisodeReport> _reports = [];
     private readonly List<EpisodeReport> _laterReports = [];
+    private readonly int _localTurns = FaultRecurrence.CountLocalTurns(world.Options);
 
     /// <summary>The last round with an election, a change of faults or a catch-up; 0 for none.</summary>
     private int _lastUntypicalRound;
@@ -136,12 +137,14 @@ internal sealed class LoadMeter(SimulatedWorld world, SharedNodes nodes, int tas
             Window.WaitingRounds = Math.Min(MaxWaitingRounds, Window.WaitingRounds + 1);
         }
 
+        // The warm-up takes up to a third of the rounds.
+        var lacksLocalTurns = Window.Rounds < (FaultRecurrence.MinRotations + 1) * _localTurns;
         if (SteadyLoad is { } meter)
         {
-            return Window.Rounds <= _lastUntypicalRound || meter.NeedsMoreTime || AwaitsFault();
+            return Window.Rounds <= _lastUntypicalRound || meter.NeedsMoreTime || lacksLocalTurns || AwaitsFault();
         }
 
-        return SkipsUntypicalRounds && (!HasTypicalRounds() || AwaitsFault());
+        return SkipsUntypicalRounds && (lacksLocalTurns || !HasTypicalRounds() || AwaitsFault());
     }
 
     /// <summary>Returns true if the measured rounds without a load hold the leaders' delays in proportion.</summary>

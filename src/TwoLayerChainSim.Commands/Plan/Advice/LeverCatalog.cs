@@ -7,6 +7,7 @@ using TwoLayerChainSim.Scenarios.Keys;
 using TwoLayerChainSim.Scenarios.Options;
 using TwoLayerChainSim.Scenarios.Resolving;
 using TwoLayerChainSim.Studies.Grids.Forecasts;
+using TwoLayerChainSim.Studies.Running.Faults;
 using static System.FormattableString;
 
 namespace TwoLayerChainSim.Commands.Plan.Advice;
@@ -189,12 +190,13 @@ internal sealed class LeverCatalog(ResolvedScenario scenario, UsedLink[]? usedLi
     private PlanLever CreateCompression() => new(
         CompressionName, [.. UpdateBits.Where(bits => bits < _world.Compression.Bits).Select(CreateCompressionStep)]);
 
-    /// <summary>Creates the lever that keeps a working leader. It has no step unless faulty sites lead.</summary>
-    private PlanLever CreateElectedLeader() =>
-        new(ElectedLeader.Name, LongOperation.CoversRotations(scenario) ? [ElectedLeader] : [])
-        {
-            AffectsLearning = false,
-        };
+    /// <summary>Creates the lever that keeps a working leader. It has no step unless faulty ones lead.</summary>
+    private PlanLever CreateElectedLeader()
+    {
+        var hasFaultyLeaders = LongOperation.CoversRotations(scenario)
+            || (scenario.RotatesLeaders && LastingFaults.ListEndingOfSites(scenario).Any());
+        return new(ElectedLeader.Name, hasFaultyLeaders ? [ElectedLeader] : []) { AffectsLearning = false };
+    }
 
     /// <summary>Creates the lever that replaces a failed leader sooner. It has no steps without outages.</summary>
     private PlanLever CreateShorterTimeout()

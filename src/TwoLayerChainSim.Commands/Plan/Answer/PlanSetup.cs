@@ -84,18 +84,19 @@ internal sealed class PlanSetup(PlanStudy study, PlanResult result)
         {
             var episodes = Scenario.Settings.Episodes;
             var reason =
-                LongOperation.CoversRotations(Scenario) ? "faulty sites lead in turn" : "faults begin only once";
+                LongOperation.CoversRotations(Scenario) ? "faulty voters lead in turn" : "faults begin only once";
             var timed = LongOperation.CountTimed(episodes);
             full.Add($"Timed: the last {timed} of {episodes} episodes, since {reason}.");
         }
 
-        if (EndingFaults.AreTested(Scenario) && _state.Runs > 0)
+        if (EndingFaults.AreTested(Scenario, study.Targets) && _state.Runs > 0)
         {
             Add("Of the periods with different faults, the worst counts, however short it is.", isInBrief: true);
         }
 
-        var hasFailures = Scenario.Settings.Plan.Outages > 0 || LastingFaults.ListEndingOfSites(Scenario).Any();
-        if (hasFailures && Scenario is { Settings.World.Transactions.Total: 0, RotatesLeaders: false }
+        var hasFailures = Scenario.Settings is { Plan.Outages: > 0, World.Transactions.Total: 0 }
+            || LastingFaults.ListEndingOfSites(Scenario).Any();
+        if (hasFailures && !Scenario.RotatesLeaders
             && Scenario.Uses(ChainOptions.LeaderKey) && Scenario.Settings.World.Chain.Leader != LeaderOrder.First)
         {
             var world = Scenario.Settings.World;

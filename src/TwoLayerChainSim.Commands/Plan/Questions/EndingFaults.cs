@@ -16,15 +16,16 @@ internal sealed class EndingFaults(
     ResolvedScenario scenario, int episodes, ImmutableArray<PlanTarget> targets,
     Func<Func<FaultSpec, FaultSpec>, EndedRun> execute, Func<EndedRun, List<EpisodeReport>?, ReplicationResult> measure)
 {
-    /// <remarks>A total load has its own measurement.</remarks>
-    public static bool AreTested(ResolvedScenario scenario) => scenario.Settings.World.Transactions.Total == 0
+    /// <remarks>Without a target, a total load asks only for its steady state.</remarks>
+    public static bool AreTested(ResolvedScenario scenario, ImmutableArray<PlanTarget> targets) =>
+        (scenario.Settings.World.Transactions.Total == 0 || !targets.IsEmpty)
         && scenario.Settings.World.Faults.Faults.Any(fault => fault is { Ends: true, IsNothing: false });
 
     /// <summary>Returns a period of the user's episodes if such faults make it worse than the long run.</summary>
     /// <remarks>Faster episodes must not escape a fault, so a further run starts at each onset that is late.</remarks>
     public ReplicationResult ChooseWorst(ReplicationResult longRun)
     {
-        if (!AreTested(scenario))
+        if (!AreTested(scenario, targets))
         {
             return longRun;
         }
@@ -42,6 +43,8 @@ internal sealed class EndingFaults(
             }
         }
 
+        var hasLoad = scenario.Settings.World.HasSingleTransactions && !ReferenceEquals(worst, longRun);
+        worst = hasLoad ? KeepLoad(worst, longRun) : worst;
         return worst.Activity is { } own
             ? worst with { Activity = own with { Faults = AddHits(hits, longRun.Activity?.Faults) } }
             : worst;
@@ -56,6 +59,21 @@ internal sealed class EndingFaults(
                 worst, (sofar, period) => ChooseWorse(sofar, hit, period, spared, longRun.Delays.Length));
             return hit;
         }
+    }
+
+    /// <summary>Gives a period the transactions' results of the long run, which alone has a steady state.</summary>
+    private static ReplicationResult KeepLoad(ReplicationResult period, ReplicationResult longRun)
+    {
+        var ofLoad = LoadMetrics.All.Except(LoadMetrics.OfDelays).ToHashSet<Metric>();
+        return period.WithMeasurements(
+        [
+            .. period.Measurements.Where(one => !ofLoad.Contains(one.Metric)),
+            .. longRun.Measurements.Where(one => ofLoad.Contains(one.Metric)),
+        ]) with
+        {
+            Loads = longRun.Loads,
+            Activity = period.Activity! with { Transactions = longRun.Activity!.Transactions },
+        };
     }
 
     /// <summary>Groups the episodes by their faults. Any others would dilute a stall, which is one episode.</summary>

@@ -14,9 +14,6 @@ internal static class LongOperation
     /// <summary>The longest rotation that a run covers in a test, whose many random starts reach all leaders.</summary>
     private const int MaxTestedRotation = 32;
 
-    /// <summary>The timed episodes of concurrent tasks, whose queues settle slowly.</summary>
-    private const int MinConcurrentEpisodes = 16;
-
     /// <summary>Returns whether runs last whole rotations of the leaders, because some of them are faulty.</summary>
     public static bool CoversRotations(ResolvedScenario scenario) =>
         IsLengthened(scenario) && LastingFaults.Recur(scenario);
@@ -24,8 +21,8 @@ internal static class LongOperation
     /// <summary>Returns whether runs time only the episodes after the onset of lasting faults.</summary>
     public static bool IsLengthened(ResolvedScenario scenario) =>
         OperatorQuestion.IsAsked(scenario) && !scenario.Trains
-        && scenario.Settings.World.Load.TaskEpisodes == 0 && scenario.ConsensusKey is not null
-        && LastingFaults.List(scenario).Any();
+        && scenario.Settings.World.Load.TaskEpisodes == 0 && LastingFaults.List(scenario).Any()
+        && (scenario.ConsensusKey is not null || LastingFaults.Recur(scenario));
 
     /// <summary>Lengthens a candidate's run, so that each site leads equally often in its timed episodes.</summary>
     public static PlannedRun Lengthen(PlannedRun run)
@@ -41,11 +38,14 @@ internal static class LongOperation
 
         // The warm-up includes the onset, whose one-off costs do not recur.
         var timed = Math.Max(CountTimed(settings.Episodes), LastingFaults.TimedPerWarmUp * lastOnset);
-        timed = Math.Max(timed, world.Tasks > 1 ? MinConcurrentEpisodes : 1);
+        timed = Math.Max(timed, world.Tasks > 1 ? LastingFaults.MinConcurrentEpisodes : 1);
 
         var rotation = LastingFaults.CountRotation(run.Scenario);
         var isTested = settings.Plan.Confirm && settings.Plan.Deadline > SimDuration.Zero;
-        if (!isTested || rotation <= MaxTestedRotation)
+
+        // A random start moves only the turns of sites.
+        var hasFaultyDevices = LastingFaults.ListOfDevices(run.Scenario).Any();
+        if (!isTested || hasFaultyDevices || rotation <= MaxTestedRotation)
         {
             timed = rotation * Rounding.Up((double)timed / rotation);
         }
@@ -75,7 +75,7 @@ internal static class LongOperation
             ? new RunChange(asked?.Episodes ?? scenario.Settings.Episodes, Change)
             : null;
         var run = factory.Create(replication, change: change);
-        run.World.TransactionMeter?.ExtendsRun = true;
+        run.World.TransactionMeter?.ExtendsRun = asked is null;
         return run;
 
         WorldOptions Change(WorldOptions world)
@@ -85,7 +85,7 @@ internal static class LongOperation
                 : OutageRounds.ChooseSites(world, scenario, replication);
 
             world = (asked?.World(world) ?? world) with { HasRandomStart = hasRandomStart };
-            if (world.Transactions.Total > 0 || !hasFaults)
+            if (!hasFaults || (asked is null && world.Transactions.Total > 0))
             {
                 return world;
             }

@@ -122,6 +122,12 @@ public sealed record FaultSpec
     internal bool HitsSites(int sites) =>
         !IsNothing && On != FaultTarget.Leaders && Layers.HasFlag(ChainLayers.Global) && CountFaultySites(sites) > 0;
 
+    /// <summary>Returns whether the fault names devices that vote in a layer, and so lead at certain turns.</summary>
+    /// <param name="voters">The number of devices in a committee.</param>
+    internal bool NamesVotingDevices(ChainLayers layer, int voters) =>
+        !IsNothing && !Kind.LastsEpisodes && !PartitionsDevices && (Layers & layer) != 0
+        && Select.Nodes.Any(node => On == FaultTarget.Devices || (On == FaultTarget.Validators && node < voters));
+
     /// <summary>Returns an upper bound on the number of sites that the fault keeps from leading their chain.</summary>
     internal int CountFaultySites(int sites)
     {
@@ -249,9 +255,9 @@ public sealed record FaultPlan(ImmutableArray<FaultSpec> Faults)
     /// <summary>Creates a plan of the given faults.</summary>
     public static FaultPlan Of(params ImmutableArray<FaultSpec> faults) => new(faults);
 
-    /// <summary>Lists the faults that never end, and have an onset: they hit sites, or they begin later.</summary>
-    internal IEnumerable<FaultSpec> ListLasting(int sites) =>
-        Faults.Where(fault => fault.IsPermanent && (fault.BeginsLater || fault.HitsSites(sites)));
+    /// <summary>Lists the faults that never end, and that hit sites, name voting devices or begin later.</summary>
+    internal IEnumerable<FaultSpec> ListLasting(int sites) => Faults.Where(fault => fault.IsPermanent
+        && (fault.BeginsLater || fault.HitsSites(sites) || fault.NamesVotingDevices(ChainLayers.All, int.MaxValue)));
 
     /// <summary>Returns the plan with a change to each fault.</summary>
     internal FaultPlan Change(Func<FaultSpec, FaultSpec> change) => new(ImmutableArray.CreateRange(Faults, change));

@@ -11,6 +11,9 @@ internal static class LastingFaults
     /// <summary>The timed episodes per episode of warm-up, which is the first fifth of a run on shared sites.</summary>
     public const int TimedPerWarmUp = 4;
 
+    /// <summary>The fewest timed episodes of concurrent tasks, whose queues and turns settle slowly.</summary>
+    public const int MinConcurrentEpisodes = 16;
+
     /// <summary>The most episodes that are timed to cover more than one rotation of the leaders.</summary>
     private const int MaxRepeatedTurns = 256;
 
@@ -24,12 +27,16 @@ internal static class LastingFaults
     public static IEnumerable<FaultSpec> ListOfSites(ResolvedScenario scenario) =>
         List(scenario).Where(fault => fault.HitsSites(scenario.Settings.World.MecNodes));
 
+    /// <summary>Lists those that keep certain devices from leading.</summary>
+    public static IEnumerable<FaultSpec> ListOfDevices(ResolvedScenario scenario) =>
+        List(scenario).Where(fault => CountDeviceTurns(scenario, fault) > 1);
+
     /// <summary>Returns whether any of them can act on the design. Most act on the votes of sites.</summary>
-    public static bool AreNoticed(ResolvedScenario scenario) => List(scenario).Any(fault =>
+    public static bool AreNoticed(ResolvedScenario scenario) => Recur(scenario) || List(scenario).Any(fault =>
         fault.IsOutage || fault.Kind.LastsEpisodes || fault.PartitionsDevices || scenario.ConsensusKey is not null);
 
-    /// <summary>Returns whether faulty sites lead in turn.</summary>
-    public static bool Recur(ResolvedScenario scenario) => scenario.RotatesLeaders && ListOfSites(scenario).Any();
+    /// <summary>Returns whether faulty sites or devices lead in turn.</summary>
+    public static bool Recur(ResolvedScenario scenario) => RecurAtSites(scenario) || ListOfDevices(scenario).Any();
 
     /// <summary>Lists the faults of sites that end.</summary>
     public static IEnumerable<FaultSpec> ListEndingOfSites(ResolvedScenario scenario) =>
@@ -64,9 +71,10 @@ internal static class LastingFaults
     /// <param name="isDown">Tells the sites that the outages have hit in a run; null before a run.</param>
     public static int CountRotation(ResolvedScenario scenario, Func<int, bool>? isDown = null)
     {
-        if (!Recur(scenario))
+        int[] ofDevices = [.. List(scenario).Select(fault => CountDeviceTurns(scenario, fault)), 1];
+        if (!RecurAtSites(scenario))
         {
-            return 1;
+            return ofDevices.Max();
         }
 
         var world = scenario.Settings.World;
@@ -84,13 +92,12 @@ internal static class LastingFaults
                select CountPeriod(members.Length, faulty),
         ];
 
-        // An episode waits for all of its shards, whose rotations can differ.
-        var longest = periods.DefaultIfEmpty(1).Max();
+        // An episode waits for all of its shards and local chains, whose rotations can differ.
+        periods = [.. hasKnownVictims ? periods : [periods.DefaultIfEmpty(1).Max()], .. ofDevices];
+        var longest = periods.Max();
         var common = periods.Distinct().Aggregate(
             1L, (multiple, period) => Math.Min(int.MaxValue, Euclid.LeastCommonMultiple(multiple, period)));
-        return !hasKnownVictims ? longest
-            : common <= MaxRepeatedTurns ? (int)common
-            : longest * Math.Max(1, MaxRepeatedTurns / longest);
+        return common <= MaxRepeatedTurns ? (int)common : longest * Math.Max(1, MaxRepeatedTurns / longest);
 
         int CountFaulty() => ListOfSites(scenario).Sum(fault => fault.CountFaultySites(world.MecNodes));
 
@@ -106,6 +113,25 @@ internal static class LastingFaults
             var isCounted = hasKnownVictims || !ListOfSites(scenario).Any(fault => fault.CutsBackhaul);
             return isCounted ? members - Math.Min(faulty, committee.Faults(members)) : uneven;
         }
+    }
+
+    private static bool RecurAtSites(ResolvedScenario scenario) =>
+        scenario.RotatesLeaders && ListOfSites(scenario).Any();
+
+    /// <summary>Counts the devices that take turns with those that a fault names; 1 if none of these votes.</summary>
+    /// <remarks>Random victims have their turns at random, so any episodes are a fair sample.</remarks>
+    private static int CountDeviceTurns(ResolvedScenario scenario, FaultSpec fault)
+    {
+        var world = scenario.Settings.World;
+        var turns =
+            from committee in SchemeCatalog.Find(scenario.Settings.Scheme).Committees
+            where committee.Members.Contains(FaultTarget.Devices)
+            let voters = committee.Layer == ChainLayers.Local
+                ? scenario.FewerVoters ?? world.MostDevicesPerMec
+                : world.DeviceCount / world.Tasks
+            where fault.NamesVotingDevices(committee.Layer, voters)
+            select voters;
+        return turns.Append(1).Max();
     }
 
     private static FaultPlan Change(

@@ -166,13 +166,13 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
         return window with { WarmUp = warmUp, LastEpisode = warmUp + timed };
     }
 
-    /// <summary>Counts each episode in which all faulty sites have failed with its time after the recovery.</summary>
+    /// <summary>Counts each episode in which all faulty leaders have failed with its time after the recovery.</summary>
     /// <param name="cost">Null if the user's episodes meet no passing fault.</param>
     /// <param name="avoidTimeouts">Runs the user's episodes without timeouts, if no mean stands for them.</param>
     private IEnumerable<Measurement> MeasureTimesToTargets(PassingCost? cost, Func<EndedRun> avoidTimeouts)
     {
-        FaultSpec[] ofSites = [.. LastingFaults.ListOfSites(Scenario)];
-        var hasMeans = !hasTraces && ofSites.Length == LastingFaults.List(Scenario).Count();
+        FaultSpec[] ofLeaders = [.. LastingFaults.ListOfSites(Scenario).Union(LastingFaults.ListOfDevices(Scenario))];
+        var hasMeans = !hasTraces && ofLeaders.Length == LastingFaults.List(Scenario).Count();
         var dated = new Lazy<ILookup<(int, int), EpisodeReport>>(() => avoidTimeouts().Reports.ToLookup(Identify));
         var withCost = cost?.ShareVotes(_passing).ToDictionary(
             one => Identify(one.Report),
@@ -184,7 +184,7 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
             : report => withCost.GetValueOrDefault(Identify(report), GetSeconds(report)));
 
         bool IsRecovered(EpisodeReport report) =>
-            ofSites.Length > 0 && ofSites.All(fault => PassingFaults.Touches(fault, report));
+            ofLeaders.Length > 0 && ofLeaders.All(fault => PassingFaults.Touches(fault, report));
 
         double Time(EpisodeReport report) => !IsRecovered(report) ? GetSeconds(report)
             : (hasMeans ? FindMean(Metrics.Delay, report) : null)

@@ -88,7 +88,12 @@ internal sealed record RecoveryWindow(FaultPlan Faults, int Onset, int Rotation)
             ? 1
             : LastingFaults.CountRotation(
                 scenario, site => world.Faults.IsDown(site, last.Episode, world.Simulator.Now));
-        return new(faults, onset ?? last.Episode, rotation);
+        var window = new RecoveryWindow(faults, onset ?? last.Episode, rotation);
+
+        // The blocks of concurrent tasks take their turns in a pattern that one rotation does not cover.
+        return rotation > 1 && world.Options.Tasks > 1
+            ? window with { Rotation = window.RoundUp(LastingFaults.MinConcurrentEpisodes) }
+            : window;
     }
 
     /// <remarks>The last episode of a chain that goes on may have lost its block by chance.</remarks>

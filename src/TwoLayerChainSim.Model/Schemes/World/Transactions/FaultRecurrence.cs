@@ -13,6 +13,12 @@ internal static class FaultRecurrence
         || (options.MayHaveFaultySites
             && nodes.Chains.Any(chain => ConsensusCatalog.FindCommittee(chain.Protocol).DrawsLeaders));
 
+    /// <summary>Returns the episodes in which each device of a site leads once; 0 unless a fault names some.</summary>
+    public static int CountLocalTurns(WorldOptions options) => options.Faults.Faults.Any(
+        fault => !fault.Ends && fault.NamesVotingDevices(ChainLayers.Local, options.MostDevicesPerMec))
+            ? options.MostDevicesPerMec
+            : 0;
+
     /// <summary>Returns the blocks of one rotation; 0 unless a chain has leaders in turn that may differ.</summary>
     public static int CountTurns(WorldOptions options, ISharedChain chain)
     {

@@ -86,6 +86,25 @@ public class EndingFaultTests(TinyStudy scratch) : IClassFixture<TinyStudy>
             Ask($"plan --sites 4 --devices 4 --shards 1 --quick --deadline 3s --designs flchain "
                 + $"--episodes {episodes} --set faults=[{faults}]").Text));
 
+    [Theory]
+    [InlineData("kind:~mec-down,nodes:~[2,3],start:~1~s,stop:~30~s", false)]
+    [InlineData("kind:~slow-device,fraction:~1,factor:~200,start:~5~min,stop:~6~min", false)]
+    [InlineData("kind:~mec-down,nodes:~[0],start:~5~min,stop:~6~min", true)]
+    public void A_load_hides_no_fault_from_a_plan(string fault, bool meets)
+    {
+        var plan = Ask("plan --sites 4 --devices 4 --shards 1 --quick --deadline 3s --designs flchain "
+            + $"--transactions 50 --set faults=[{{{fault}}}]");
+
+        Assert.Contains($"{(meets ? "meets" : "misses")} your 3 s deadline", plan.Text);
+        Assert.InRange(plan.Measure("transactions_committed"), 45, 55);
+    }
+
+    [Fact]
+    public void A_plan_offers_a_lasting_leader_against_an_outage_that_ends() => Assert.Contains(
+        "a leader that stays in office",
+        Ask("plan --sites 7 --devices 7 --deadline 3s --quick --consensus hotstuff --designs flchain "
+            + "--set faults=[{kind:~mec-down,nodes:~[3],start:~1~min,stop:~11~min}]").Text);
+
     [Fact]
     public void A_plan_names_the_episodes_of_a_late_fault_that_it_has_tested() => Assert.Contains(
         "in episodes 40 to 41",

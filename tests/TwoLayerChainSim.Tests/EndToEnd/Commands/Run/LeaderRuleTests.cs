@@ -67,6 +67,35 @@ public class LeaderRuleTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.DoesNotContain("never had to lead", brief.Text);
     }
 
+    [Theory]
+    [InlineData("", "")]
+    [InlineData(",from-episode:~2", "")]
+    [InlineData("", " --transactions 20")]
+    public void A_short_study_has_the_turn_of_a_crashed_device(string onset, string load)
+    {
+        var command = $"run --sites 4 --devices 48 --replications 1 --set learning.mode=timing-only{load} "
+            + $"--set faults=[{{kind:~crash,on:~devices,nodes:~[9,10]{onset}}}]";
+
+        var lasting = ListDelays(Ask($"{command} --episodes 26")).Skip(2).Average();
+
+        Assert.InRange(Ask($"{command} --episodes 4").Measure("delay") / lasting, 0.95, 1.05);
+    }
+
+    [Fact]
+    public void A_plan_has_the_turn_of_a_crashed_device() => Assert.Contains(
+        "misses your 2 s deadline",
+        Ask("plan --sites 4 --devices 48 --shards 1 --deadline 2s --quick "
+            + "--set faults=[{kind:~crash,on:~devices,nodes:~[10,11]}]").Text);
+
+    [Fact]
+    public void A_short_study_of_concurrent_tasks_has_the_time_of_a_long_one()
+    {
+        double Measure(int episodes) => Ask("run --sites 8 --devices 48 --tasks 3 --crashed 2 --consensus hotstuff "
+            + $"--replications 1 --set learning.mode=timing-only --episodes {episodes}").Measure("delay");
+
+        Assert.InRange(Measure(4) / Measure(50), 0.95, 1.05);
+    }
+
     [Fact]
     public void An_election_is_stated_apart_and_decides_no_ranking()
     {
