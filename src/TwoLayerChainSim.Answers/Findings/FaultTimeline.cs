@@ -136,8 +136,8 @@ internal static class FaultTimeline
         }
 
         // The mean under a total load is that of the steady state, which follows the onset too.
-        var isSteady = point.Settings.World.Transactions.Total > 0
-            && LastingFaults.List(point.Run.Scenario).Any(faults.Contains);
+        var isSteady = point.Settings.World.Transactions.Total > 0 && LastingFaults.List(point.Run.Scenario)
+            .Any(fault => faults.Contains(fault) || ActsOnlyLater(point, fault));
         var mean = means.Episodes.Max(entry => means.GetMean(entry.Task, episode: null, Metrics.Delay));
         var lasting = isSteady ? mean : point.Counts.Average(run => run.Recovery?.Seconds);
         var remark = DescribeLongRun(lasting, mean) + DescribeLongest(phases);

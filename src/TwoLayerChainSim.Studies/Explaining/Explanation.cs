@@ -136,6 +136,12 @@ internal sealed class Explainer(
             (_recovery, stalled) = FindRecovery(task, cancellation);
         }
 
+        if (number is null && HasTotalLoad && LastingFaults.List(scenario).Any(fault => fault.BeginsLater))
+        {
+            var own = Execute(new(scenario.Settings.Episodes, world => world), cancellation);
+            _recovery = LateOnset.Find(scenario, RunActivity.Count(own.Run, own.Reports));
+        }
+
         var steady = number is null ? ListSteadyEpisodes(task, cancellation).MaxBy(report => report.Delay.Total) : null;
         if (stalled?.Delay.Total > steady?.Delay.Total)
         {

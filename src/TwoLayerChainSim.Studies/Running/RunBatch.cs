@@ -208,10 +208,12 @@ internal sealed class RunBatch
 
         return [.. served.Select(Complete)];
 
-        ReplicationResult Complete(PlannedRun planned) =>
-            recovered[planned.Key]?.Apply(
-                results[planned.Key], _factories[planned.Scenario], work => AddProgress(work, planned), cancellation)
-            ?? results[planned.Key];
+        ReplicationResult Complete(PlannedRun planned)
+        {
+            var (own, factory) = (results[planned.Key], _factories[planned.Scenario]);
+            var result = recovered[planned.Key]?.Apply(own, factory, work => AddProgress(work, planned), cancellation);
+            return LateOnset.Apply(result ?? own, planned, factory, cancellation);
+        }
 
         void Conclude(int episodes, ImmutableArray<ChainVerdict> ledgers)
         {

@@ -3,26 +3,36 @@ using TwoLayerChainSim.Model.Consensus;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour;
 using TwoLayerChainSim.Model.Consensus.Misbehaviour.Links;
 using TwoLayerChainSim.Model.Schemes.World;
+using TwoLayerChainSim.Model.Schemes.World.Shards;
 
 namespace TwoLayerChainSim.Commands.Plan.Questions;
 
-/// <summary>The sites that a scenario's faults take down for good, such as those of <c>--crashed</c>.</summary>
+/// <summary>The sites whose votes a scenario's faults take away for good, as <c>--crashed</c> does.</summary>
 /// <param name="Named">The sites that the faults list.</param>
 /// <param name="Drawn">The number of further sites, which each replication draws.</param>
 internal sealed record FailedSites(int[] Named, int Drawn)
 {
+    /// <summary>The faults that use up a chain's tolerance without a lie.</summary>
+    private static readonly string[] VoteLosingKinds = ["mec-down", "crash", "silent", "withhold-votes", "selective"];
+
     public static FailedSites Find(SimulatedWorld world)
     {
         var sites = world.Options.MecNodes;
-        FaultSelection[] victims =
-        [
-            .. from fault in world.Options.Faults.Faults
-               where fault.Kind == MecOutage.Entry || fault.Kind == CrashedReplica.Entry
-               where fault is { IsNothing: false, Ends: false, On: FaultTarget.MecNodes }
-               where fault.Layers.HasFlag(ChainLayers.Global)
-               select FaultTargets.Resolve(fault, world.Topology).Select,
-        ];
-        var named = victims.SelectMany(selection => selection.Nodes).Where(site => site < sites);
+        var faults = world.Options.Faults.Faults
+            .Where(fault => fault.IsPermanent && fault.Layers.HasFlag(ChainLayers.Global))
+            .Where(fault => fault.Kind.Lies || VoteLosingKinds.Contains(fault.Kind.Name))
+            .ToLookup(fault => fault.On, fault => FaultTargets.Resolve(fault, world.Topology).Select);
+        FaultSelection[] victims = [.. faults[FaultTarget.MecNodes]];
+
+        // A fault of validators hits every chain, and all seats of one count alike.
+        var seated =
+            from selection in faults[FaultTarget.Validators]
+            from chain in world.MecChains
+            let members = ShardLayout.SelectValidators(chain.Sites, world.Options.Gmuc.Validators)
+            from site in members.Zip(selection.Choose(members.Length, seat => seat, draw: id => id))
+            where site.Second
+            select site.First;
+        var named = victims.SelectMany(selection => selection.Nodes).Where(site => site < sites).Union(seated);
 
         // The larger side of a partition goes on.
         var partitions = world.Faults.Cuts?.Partitions ?? SitePartitions.None;

@@ -42,10 +42,7 @@ internal static class LongOperation
 
         var rotation = LastingFaults.CountRotation(run.Scenario);
         var isTested = settings.Plan.Confirm && settings.Plan.Deadline > SimDuration.Zero;
-
-        // A random start moves only the turns of sites.
-        var hasFaultyDevices = LastingFaults.ListOfDevices(run.Scenario).Any();
-        if (!isTested || hasFaultyDevices || rotation <= MaxTestedRotation)
+        if (!isTested || rotation <= MaxTestedRotation)
         {
             timed = rotation * Rounding.Up((double)timed / rotation);
         }
@@ -85,9 +82,17 @@ internal static class LongOperation
                 : OutageRounds.ChooseSites(world, scenario, replication);
 
             world = (asked?.World(world) ?? world) with { HasRandomStart = hasRandomStart };
-            if (!hasFaults || (asked is null && world.Transactions.Total > 0))
+            if (!hasFaults)
             {
                 return world;
+            }
+
+            // The warm-up of a load includes the election, but does not wait for a late onset.
+            if (asked is null && world.Transactions.Total > 0)
+            {
+                var isLate = LastingFaults.List(scenario)
+                    .Any(fault => fault.FirstEpisode > 2 || fault.Window.Start > SimTime.Zero);
+                return isLate ? world with { Faults = MoveOnsets(scenario, world.Faults) } : world;
             }
 
             // An election comes once, so it lies before a long operation. An end of its cause makes it no worse.
@@ -118,6 +123,6 @@ internal static class LongOperation
             || LastingFaults.ListOfSites(scenario).Concat(LastingFaults.ListEndingOfSites(scenario))
                 .Any(fault => fault.Select is { Count: 0, Fraction: 0 });
         return (hasUnequalLeaders && scenario.RotatesLeaders)
-            || world.TraceOwners != TraceOwners.None;
+            || world.Faults.NameVotingDevices || world.TraceOwners != TraceOwners.None;
     }
 }

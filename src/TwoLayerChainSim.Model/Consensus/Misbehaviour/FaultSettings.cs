@@ -252,6 +252,9 @@ public sealed record FaultPlan(ImmutableArray<FaultSpec> Faults)
     /// <summary>The plan without faults.</summary>
     public static FaultPlan None { get; } = new([]);
 
+    /// <summary>True if the turns of certain devices to lead may differ from the others.</summary>
+    internal bool NameVotingDevices => Faults.Any(fault => fault.NamesVotingDevices(ChainLayers.All, int.MaxValue));
+
     /// <summary>Creates a plan of the given faults.</summary>
     public static FaultPlan Of(params ImmutableArray<FaultSpec> faults) => new(faults);
 

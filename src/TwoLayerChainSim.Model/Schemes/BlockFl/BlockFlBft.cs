@@ -187,7 +187,8 @@ internal sealed class BlockFlBft : IScheme, ITracksExposure
             return null;
         }
 
-        var leader = episode.Number % devices.Length;
+        var leader = LeaderChoice.GetDeviceTurn(_world, episode.Number)
+            % ConsensusCatalog.FindCommittee(_consensus).CountLeaders(devices.Length);
         var honest = Propose(episode, devices[leader], updates);
         var options = episode.FitTimeoutsToRunningSites(
             _task.Cells, quorum, sites => CreateCommitteeOptions(sites, leader, devices.Length, honest.SizeBits));

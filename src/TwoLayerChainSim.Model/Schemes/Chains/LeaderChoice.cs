@@ -6,6 +6,8 @@ namespace TwoLayerChainSim.Model.Schemes.Chains;
 /// <summary>The choice of a leader that stays in office. Members are given by their backbone nodes.</summary>
 internal static class LeaderChoice
 {
+    private const int MaxSkippedDeviceTurns = 1_000_000;
+
     /// <summary>Returns the replica index of the leader at the start of a run.</summary>
     public static int ChooseFirst(SimulatedWorld world, ImmutableArray<int> sites, string protocol)
     {
@@ -21,6 +23,12 @@ internal static class LeaderChoice
             .OrderBy(seat => world.Options.AvoidsEveryElection && world.Faults.ListSilencing(sites[seat], seat).Any())
             .FirstOrDefault(defaultValue: first);
     }
+
+    /// <summary>Returns an episode's turn among devices. A random start reaches those that a fault names.</summary>
+    public static int GetDeviceTurn(SimulatedWorld world, int episode) =>
+        world.Options.HasRandomStart && world.Options.Faults.NameVotingDevices
+            ? episode + (int)(world.Streams.Stream("first-turn").NextDouble() * MaxSkippedDeviceTurns)
+            : episode;
 
     /// <summary>Returns a first turn that follows the block of a running member, as all later turns do.</summary>
     public static int FollowRunningMember(SimulatedWorld world, ImmutableArray<int> sites, int turn)

@@ -133,7 +133,7 @@ internal sealed class LeaderHistory(LeaderOrder order)
 
         // Each episode takes at least one turn.
         var turnsLeft = down.Except(_absentLeaders).Select(site => Array.IndexOf(leaders, site))
-            .Max(seat => (int?)(seat - options.FirstLeader + members.Count) % members.Count);
+            .Max(seat => (int?)(seat - options.FirstLeader + leaders.Length) % leaders.Length);
         EpisodesForAllTurns = episode.Number + turnsLeft;
     }
 

@@ -439,7 +439,7 @@ internal sealed class ModelChain : Chain, ILoadedChain
 
     /// <summary>Returns the replica index of a turn's first leader.</summary>
     private int GetLeaderIndex(int turn) => Leaders.Order == LeaderOrder.Turns
-        ? (turn + Leaders.SkippedTurns) % Nodes.Length
+        ? (turn + Leaders.SkippedTurns) % ConsensusCatalog.FindCommittee(Protocol).CountLeaders(Nodes.Length)
         : Leaders.FindElected(Nodes.Select(SimulatedWorld.NodeOfMec))
             ?? (_fixedLeader ??= LeaderChoice.ChooseFirst(World, Nodes, Protocol));
 }

@@ -64,8 +64,9 @@ internal sealed class LocalAgreement(SimulatedWorld world, int cell, TwoLayerOpt
         var mecReplicaIndex = round.FullDevices.Length;
         var votes = options.VoteRecord && options.HasMecVotes ? new VoteRecord(mecReplicaIndex, honest.Value) : null;
         var members = CreateMembers(round, honest);
-        var leader = chain.Leaders.FindElected(LeaderHistory.ListLeaders(options.LocalConsensus, members))
-            ?? round.LeaderIndex;
+        var leaders = LeaderHistory.ListLeaders(options.LocalConsensus, members);
+        var leader = chain.Leaders.FindElected(leaders)
+            ?? (round.Turn % Math.Min(leaders.Length, round.FullDevices.Length));
         var block = await chain.Decide(round.Episode, new DecisionRequest
         {
             Layer = ChainLayers.Local,

@@ -1,3 +1,5 @@
+using TwoLayerChainSim.Model.Schemes.Chains;
+
 namespace TwoLayerChainSim.Model.Schemes.TwoLayer;
 
 /// <summary>The context that the steps of one local chain share during one episode.</summary>
@@ -22,5 +24,7 @@ internal sealed record LocalRound(Episode Episode, CellSelection Selection, Loca
     /// Index in <see cref="FullDevices"/> of the device whose turn it is. The turn rotates with each episode.
     /// That device leads the first view, unless the chain keeps an elected leader.
     /// </summary>
-    public int LeaderIndex => Episode.Number % FullDevices.Length;
+    public int LeaderIndex => Turn % FullDevices.Length;
+
+    public int Turn => LeaderChoice.GetDeviceTurn(Episode.World, Episode.Number);
 }

@@ -106,7 +106,7 @@ internal static class LastingFaults
             var uneven = members * Math.Clamp(MaxRepeatedTurns / members, 1, UnevenRotations);
             if (!world.FollowsProposer(protocol))
             {
-                return committee.DrawsLeaders ? uneven : members;
+                return committee.DrawsLeaders ? uneven : committee.CountLeaders(members);
             }
 
             // A failed leader shares its block with the one that succeeds it.

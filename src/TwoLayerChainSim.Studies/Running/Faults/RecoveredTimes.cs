@@ -71,7 +71,7 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
         if (_recovery is null && MeasureLongerRun(ChooseFactory(factory), addProgress, cancellation)
             is { HasStopped: true } longer)
         {
-            return result with { Activity = AddStop(result.Activity!, longer.Run, longer.Reports) };
+            return result with { Activity = AddStop(Scenario, result.Activity!, longer) };
         }
 
         EndedRun Execute(RunChange change) =>
@@ -114,24 +114,25 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
     }
 
     /// <summary>The command stress judges every episode.</summary>
-    private static bool IsStress(PlannedRun planned) =>
+    public static bool IsStress(PlannedRun planned) =>
         planned.Key.Swept.Any(swept => swept.Key.StartsWith("stress.", StringComparison.Ordinal));
 
     /// <summary>The longer run trains only if it would otherwise assume whom the update check excludes.</summary>
-    private static RunFactory ChooseFactory(RunFactory own) =>
+    public static RunFactory ChooseFactory(RunFactory own) =>
         TrainingNeed.MayTrain(own.Scenario) && TrainingNeed.AssumesExclusions(own.WithoutTraining.Scenario)
             ? own
             : own.WithoutTraining;
 
     /// <summary>Notes a stop that only the longer run has reached, with what explains it.</summary>
-    private RunActivity AddStop(RunActivity own, SchemeRun run, List<EpisodeReport> reports)
+    public static RunActivity AddStop(ResolvedScenario scenario, RunActivity own, EndedRun ended)
     {
+        var (run, reports, _) = ended;
         var longer = RunActivity.Count(run, reports);
         return own with
         {
             StopsLater = true,
             SiteVotes = longer.SiteVotes,
-            PartialStop = PartialStop.Find(run, reports, LearningScore.Choose(Scenario)),
+            PartialStop = PartialStop.Find(run, reports, LearningScore.Choose(scenario)),
             Outages = longer.Outages is { } outages ? outages with { CatchUp = own.Outages?.CatchUp } : own.Outages,
             ShortTimeout = longer.ShortTimeout,
             ReachedLimit = longer.ReachedLimit,
@@ -239,7 +240,7 @@ internal sealed class RecoveredTimes(PlannedRun planned, EpisodeReport[] asked, 
     private static IEnumerable<Measurement> Select(Measurement[] means, Metric metric) =>
         means.Where(mean => mean.Metric == metric && mean.Task.Length > 0);
 
-    private static bool IsReplaced(Measurement one) =>
+    public static bool IsReplaced(Measurement one) =>
         one is { Episode: null, Metric: Metric<EpisodeReport> { HasMean: true } }
         && TaskMetrics.DependsOnTimeouts(one.Metric);
 

@@ -24,8 +24,8 @@ internal static class FaultRecurrence
     {
         var mayLeadersDiffer = options.HasNetwork || options.MayHaveFaultySites;
         var order = options.GetLeaderOrder(chain.Protocol);
-        var isChained = ConsensusCatalog.FindCommittee(chain.Protocol).ChainedBlocks > 0;
-        var rotates = isChained ? order != LeaderOrder.Elected : order == LeaderOrder.Turns;
-        return mayLeadersDiffer && rotates ? chain.Nodes.Length : 0;
+        var protocol = ConsensusCatalog.FindCommittee(chain.Protocol);
+        var rotates = protocol.ChainedBlocks > 0 ? order != LeaderOrder.Elected : order == LeaderOrder.Turns;
+        return mayLeadersDiffer && rotates ? protocol.CountLeaders(chain.Nodes.Length) : 0;
     }
 }

@@ -81,11 +81,20 @@ public class LeaderRuleTests(TinyStudy scratch) : IClassFixture<TinyStudy>
         Assert.InRange(Ask($"{command} --episodes 4").Measure("delay") / lasting, 0.95, 1.05);
     }
 
-    [Fact]
-    public void A_plan_has_the_turn_of_a_crashed_device() => Assert.Contains(
-        "misses your 2 s deadline",
+    [Theory]
+    [InlineData("")]
+    [InlineData(",stop:~1~h")]
+    public void A_plan_has_the_turn_of_a_crashed_device(string end) => Assert.DoesNotContain(
+        "1 shard meets your 2 s deadline",
         Ask("plan --sites 4 --devices 48 --shards 1 --deadline 2s --quick "
-            + "--set faults=[{kind:~crash,on:~devices,nodes:~[10,11]}]").Text);
+            + $"--set faults=[{{kind:~crash,on:~devices,nodes:~[10,11]{end}}}]").Text);
+
+    [Theory]
+    [InlineData(5)]
+    [InlineData(7)]
+    public void A_dead_delegate_has_one_turn_of_four(int sites) => Assert.InRange(
+        Ask($"run --sites {sites} --devices 14 --consensus dpos --crashed 1 {Timed}").Measure("delay_gmuc") / Timeout,
+        0.25, 0.28);
 
     [Fact]
     public void A_short_study_of_concurrent_tasks_has_the_time_of_a_long_one()
